@@ -12,9 +12,9 @@ import (
 // restoreCacheSize is the size of the read-ahead cache, in bytes, for reading a whole snapshot.
 const restoreCacheSize = 64 << 20
 
-// createFromSnapshot creates a volume's file from its snapshot, unless the file exists. If the volume cannot be used
-// while it is still loading, the whole snapshot is copied first, and the result is boot.ErrNotYet until the copy is
-// complete.
+// createFromSnapshot creates a volume's file from its snapshot, unless the file exists. Where possible, the file starts
+// empty and is filled while a guest already uses it. In all other cases the whole snapshot is copied first, in the
+// background, and the result is boot.ErrNotYet until the copy is complete.
 func (s *snapshots) createFromSnapshot(ctx context.Context, want *agentpb.Volume) error {
 	if err := s.restoreFirmware(ctx, want); err != nil {
 		return err
@@ -35,7 +35,7 @@ func (s *snapshots) createFromSnapshot(ctx context.Context, want *agentpb.Volume
 }
 
 // restore fills a volume's file from its snapshot. It serves the snapshot on an NBD (network block device) socket, from
-// which qemu-img copies it into the file.
+// which QEMU's tool qemu-img copies the data into the file.
 func (s *snapshots) restore(ctx context.Context, want *agentpb.Volume, into imagestore.Driver) error {
 	spec, err := s.a.specWithPassphrase(ctx, want)
 	if err != nil {

@@ -13,8 +13,9 @@ import (
 
 var errNoServer = errors.New("this host is not connected to a server")
 
-// serverClient implements hostnet.Servers. It forwards the requests of guests' services, such as instance metadata, to
-// the server of the agent's session.
+// serverClient forwards to a server the requests of the services that this host offers its guests, such as instance
+// metadata. It uses the connection of the agent's session, the long-lived gRPC stream to one server. It implements
+// hostnet.Servers.
 type serverClient struct{ *Agent }
 
 // firstSessionWait is the period after the agent's start in which a guest's request waits for a session. After that
@@ -32,7 +33,7 @@ func (a serverClient) awaitConn(ctx context.Context) *grpc.ClientConn {
 	}
 }
 
-// Credentials asks the server for the credentials of an instance's instance profile.
+// Credentials asks the server for temporary API credentials for the IAM role that is attached to an instance.
 func (a serverClient) Credentials(ctx context.Context, instance string) (*agentpb.RoleCredentials, error) {
 	conn := a.awaitConn(ctx)
 	if conn == nil {
@@ -41,7 +42,8 @@ func (a serverClient) Credentials(ctx context.Context, instance string) (*agentp
 	return agentpb.NewControlClient(conn).Credentials(ctx, &agentpb.CredentialsRequest{HostId: a.cfg.HostID, InstanceId: instance})
 }
 
-// ConnectKeys asks the server for the SSH keys that users have sent to an instance with EC2 Instance Connect.
+// ConnectKeys asks the server for the short-lived SSH public keys that users have sent through the API (EC2 Instance
+// Connect) to log in to an instance.
 func (a serverClient) ConnectKeys(ctx context.Context, instance string) (*agentpb.ConnectKeysReply, error) {
 	conn := a.awaitConn(ctx)
 	if conn == nil {
@@ -65,7 +67,7 @@ func (a serverClient) Visit(ctx context.Context, who *agentpb.Visitor) (agentpb.
 	return stream, err
 }
 
-// Trust asks the server for the CA certificates that guests must trust when they call the API.
+// CACertificates asks the server for the CA certificates that guests must trust when they call the API.
 func (a serverClient) Trust(ctx context.Context) ([]byte, error) {
 	conn := a.awaitConn(ctx)
 	if conn == nil {

@@ -13,8 +13,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// runSessions keeps a session with a server open until ctx ends. Losing the session does not affect running guests,
-// because the agent continues with its saved assignments.
+// runSessions keeps a session (a long-lived gRPC stream) with a server open until ctx ends. Losing the session does not
+// affect running guests, because the agent has saved its assignments, the desired state that the servers sent.
 func (a *Agent) runSessions(ctx context.Context) {
 	var next *link
 	for ctx.Err() == nil {
@@ -44,8 +44,8 @@ func (a *Agent) runSessions(ctx context.Context) {
 	}
 }
 
-// runSession exchanges messages with a server until the stream fails, or until another server has accepted this host.
-// In the second case it returns the new session.
+// runSession exchanges messages with the server at the other end of l until the stream fails, or until another server
+// has accepted this host. In the second case it returns the link to that other server.
 func (a *Agent) runSession(ctx context.Context, l *link) (other *link, err error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -84,10 +84,12 @@ func (a *Agent) runSession(ctx context.Context, l *link) (other *link, err error
 	return <-found, err
 }
 
-// watchForNewLeader searches for another leader whenever the current server leaves heartbeats unanswered, and returns a
-// session with that leader. It returns nil if ctx ends first. A paused or partitioned server keeps its connections
-// open, and the host's lease would expire before they time out. A leader that is only slow keeps its session, because
-// no other server accepts the host.
+// watchForNewLeader searches for another server whenever the current one leaves heartbeats unanswered, and returns a
+// link to the server that it finds, or nil if ctx ends first. Only the servers' elected leader accepts a host, so a
+// leader that is merely slow keeps its session.
+//
+// Waiting for the connection to fail would take too long. A paused or unreachable server does not close it, and the
+// host's lease (its time-limited permission to run guests) would expire first.
 func (a *Agent) watchForNewLeader(ctx context.Context, l *link) *link {
 	patience := max(l.heartbeatInterval*2/5, 50*time.Millisecond)
 	tick := time.NewTicker(patience / 4)
@@ -164,7 +166,8 @@ func (a *Agent) receiveLoop(ctx context.Context, conn *grpc.ClientConn, stream a
 				return err
 			}
 
-			// Save the update before acting on it. If the disk is full, free some reserved space and retry.
+			// Save the update before acting on it. If the disk is full, free some of the space that the agent has set
+			// aside for this case, and retry.
 			a.assignMu.Lock()
 			changed, err := a.assignments.Apply(update)
 			for a.reserve.freeIfFull(err, err != nil && makesRoom(update)) {

@@ -11,14 +11,16 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// This file implements the EBS direct APIs, with which users read and write snapshots block by block. The servers
-// forward those calls to a host that can access the snapshot repository.
+// This file implements the API with which users read and write snapshots block by block (the "EBS direct APIs" of AWS).
+// The servers forward those calls to a host that can access the repository, the folder or bucket that stores snapshots.
 
 var errNoRepository = errors.New("this host has no snapshot repository")
 
 // writeReportInterval is how often the servers are told that a snapshot is still receiving blocks.
 const writeReportInterval = 4 * time.Minute
 
+// putBlock stores one block of a snapshot that a user is uploading, and lets the servers know that the upload is
+// active.
 func (s *snapshots) putBlock(ctx context.Context, b *agentpb.PutBlock) error {
 	if s.place == nil {
 		return errNoRepository
@@ -39,12 +41,13 @@ func (s *snapshots) getBlock(ctx context.Context, b *agentpb.GetBlock) ([]byte, 
 	return s.place.GetBlock(ctx, b)
 }
 
+// listBlocks returns one page of a snapshot's list of blocks, as an encoded agentpb.BlockList.
 func (s *snapshots) listBlocks(ctx context.Context, l *agentpb.ListBlocks) ([]byte, error) {
 	if s.place == nil {
 		return nil, errNoRepository
 	}
 	out, err := s.place.ListBlocks(ctx, l)
-	if s.maker == nil && errors.Is(err, repository.ErrNotFound) { // simulated volumes are empty
+	if s.maker == nil && errors.Is(err, repository.ErrNotFound) { // a simulated host stores no data for a snapshot of a volume
 		out, err = &agentpb.BlockList{Next: -1}, nil
 	}
 	if err != nil {
@@ -53,7 +56,8 @@ func (s *snapshots) listBlocks(ctx context.Context, l *agentpb.ListBlocks) ([]by
 	return proto.Marshal(out)
 }
 
-// completeUpload completes a snapshot from the blocks that the user uploaded.
+// completeUpload completes a snapshot from the blocks that the user uploaded, and reports the result to the servers. It
+// returns the delay before a retry, or zero.
 func (s *snapshots) completeUpload(ctx context.Context, want *agentpb.Snapshot) (time.Duration, error) {
 	if s.place == nil {
 		return 0, errNoRepository
@@ -70,7 +74,8 @@ func (s *snapshots) completeUpload(ctx context.Context, want *agentpb.Snapshot) 
 		s.a.reports.setSnapshot(&agentpb.SnapshotStatus{Id: want.Id, Progress: int32(percent / 10 * 10), Begun: true})
 	}
 	stored, err := s.place.Finish(ctx, want, progress)
-	if s.maker == nil && want.Parent != "" && errors.Is(err, repository.ErrNotFound) { // simulated volumes are empty
+	// A simulated host stores no data for a parent that was taken of a volume.
+	if s.maker == nil && want.Parent != "" && errors.Is(err, repository.ErrNotFound) {
 		want.Parent = ""
 		stored, err = s.place.Finish(ctx, want, progress)
 	}

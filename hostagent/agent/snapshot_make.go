@@ -20,6 +20,8 @@ import (
 // create takes a snapshot, together with the other pending snapshots of the same guest, because the hypervisor exposes
 // only one point-in-time view of a guest at a time. It returns the delay before the next attempt, or zero.
 func (s *snapshots) create(ctx context.Context, want *agentpb.Snapshot) (again time.Duration, err error) {
+	// The owner, the unit of locking, is the instance to which the volume is attached, or the volume itself if it is
+	// detached.
 	owner := cmp.Or(s.a.assignments.Volume(want.VolumeId).GetInstanceId(), want.VolumeId)
 	if (want.Replica && s.isStarting(owner)) || !s.tryLock(owner) {
 		return 200 * time.Millisecond, nil
@@ -32,7 +34,8 @@ func (s *snapshots) create(ctx context.Context, want *agentpb.Snapshot) (again t
 	}
 
 	maker := *s.maker
-	// A file system's NFS server takes the place of the guest, and the snapshot may be of any point in time.
+	// If the volume holds a shared file system, a running NFS server has it open instead of a guest. The snapshot is
+	// then read through that server.
 	if s.a.fileSystems.serverRuns(owner) {
 		g, maker.Backups = snapshot.Guest{Instance: owner}, s.a.cfg.FileServers
 	}
@@ -66,6 +69,7 @@ func (s *snapshots) create(ctx context.Context, want *agentpb.Snapshot) (again t
 
 		again = max(again, s.reportResult(ctx, x, 0, err))
 		// The other snapshots of its group must wait for this one.
+		// Moment is the ID of a group of snapshots that share one point in time.
 		if x.Moment != "" && s.a.reports.snapshotState(x.Id) == agentpb.SnapshotStatus_PENDING {
 			return again, nil
 		}
@@ -74,7 +78,8 @@ func (s *snapshots) create(ctx context.Context, want *agentpb.Snapshot) (again t
 	s.setFileReaders(files, func() { cancel(boot.ErrNotYet) })
 	defer s.setFileReaders(files, nil)
 	if want.Replica {
-		// Check again: a guest that began to start before setFileReaders could not cancel the reads.
+		// Check again: a guest that began to start before setFileReaders could not cancel the reads, and a replica must
+		// not delay its start.
 		if s.isStarting(owner) {
 			return 200 * time.Millisecond, nil
 		}
@@ -83,7 +88,8 @@ func (s *snapshots) create(ctx context.Context, want *agentpb.Snapshot) (again t
 		}
 	}
 
-	// Next to a guest's disks, the only files are CDs. They cannot change, so their point in time is already fixed.
+	// In a batch with a running guest's disks, only CDs are read directly from their files. A CD cannot change, so
+	// report at once that its snapshot's point in time is fixed.
 	if len(jobs) > 0 {
 		for _, cd := range files {
 			cd.Begun()
@@ -98,8 +104,8 @@ func (s *snapshots) create(ctx context.Context, want *agentpb.Snapshot) (again t
 	return again, nil
 }
 
-// tryLock reserves an instance or a detached volume for one snapshot operation. It returns false if the owner is
-// locked, or is in the pause that unlock has set.
+// tryLock locks owner, an instance or a detached volume, for one snapshot operation. It returns false if owner is
+// already locked, or if the pause that was passed to unlock is not over.
 func (s *snapshots) tryLock(owner string) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -110,9 +116,9 @@ func (s *snapshots) tryLock(owner string) bool {
 	return true
 }
 
-// preempt is like tryLock, for an NFS server that is about to start. If a snapshot has the lock and reads the volume's
-// file directly, preempt cancels the read and returns false. That snapshot then waits until the server has started, for
-// at most preemptLimit, and is taken through the server.
+// preempt is like tryLock, for the NFS server that is about to start serving the file system on a volume. If a snapshot
+// has the lock, preempt cancels any direct read of the volume's file and returns false. That snapshot then waits until
+// the NFS server has started, for at most preemptWaitLimit, and is read through the server.
 func (s *snapshots) preempt(volume string) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -127,8 +133,8 @@ func (s *snapshots) preempt(volume string) bool {
 	return true
 }
 
-// preemptLimit is how long a preempted snapshot waits. It is longer than the pause between two attempts to start an NFS
-// server.
+// preemptWaitLimit is how long a preempted snapshot waits. It is longer than the pause between two attempts to start an
+// NFS server, so that the next attempt finds the volume unlocked.
 const preemptLimit = 20 * time.Second
 
 // unlock releases the lock from tryLock or preempt. tryLock keeps failing for the given pause.
@@ -146,8 +152,9 @@ func (s *snapshots) unlock(owner string, pause time.Duration) {
 	}
 }
 
-// findGuest returns an instance's current guest, or the zero Guest if it has none. written is false if the guest is
-// paused. If again is positive, the guest is starting or hibernating, and the caller must retry after that delay.
+// findGuest returns an instance's current guest, or the zero Guest if it has none. written reports whether the guest
+// may be writing to its disks, that is, whether it exists and is not paused. If again is positive, the guest is
+// starting or hibernating, and the caller must retry after that delay.
 func (s *snapshots) findGuest(ctx context.Context, instance string) (found snapshot.Guest, written bool, again time.Duration, err error) {
 	if instance == "" {
 		return found, false, 0, nil
@@ -173,10 +180,10 @@ func (s *snapshots) findGuest(ctx context.Context, instance string) (found snaps
 	return found, false, 0, nil
 }
 
-// nextBatch returns the pending snapshots of an instance or volume that can be taken at one point in time. The batch
-// has at most one snapshot of each volume. Snapshots with the same Moment form a group, which is included completely or
-// not at all. Snapshots that wait for a reboot are left out until the guest has rebooted. The batch has only replicas
-// if replicas is true, and otherwise none.
+// nextBatch returns the pending snapshots of owner, an instance or a volume, that can be taken at one point in time.
+// The batch has at most one snapshot of each volume. Snapshots with the same Moment form a group, which is included
+// completely or not at all. Snapshots that wait for a reboot are left out until the guest has rebooted. replicas
+// selects between replicas (snapshots that are kept for failover to another host) and ordinary snapshots.
 func (s *snapshots) nextBatch(ctx context.Context, replicas bool, owner string, g snapshot.Guest) (out []*agentpb.Snapshot) {
 	var all []*agentpb.Snapshot
 	s.a.assignments.Each("snapshot/", func(i *agentpb.Item) { all = append(all, i.GetSnapshot()) })
@@ -206,12 +213,12 @@ func (s *snapshots) nextBatch(ctx context.Context, replicas bool, owner string, 
 	return out
 }
 
-// rebootLimit is how long a guest may take for a requested reboot before the snapshot is taken anyway.
+// rebootWaitLimit is how long a guest may take for a requested reboot before the snapshot is taken anyway.
 const rebootLimit = 5 * time.Minute
 
-// rebooted reports whether a guest has rebooted since a group of snapshots was requested. The guest is then still in
-// its firmware, and its file systems are as it left them at shutdown. It also returns true if there is no guest, or
-// after rebootLimit.
+// rebooted reports whether a guest has rebooted since the first call for the group of snapshots with the ID moment.
+// Just after a reboot, the guest's operating system has not started yet, so its file systems are in the clean state of
+// the shutdown. rebooted also returns true if there is no guest, or after rebootWaitLimit.
 func (s *snapshots) rebooted(ctx context.Context, moment string, g snapshot.Guest) bool {
 	s.mu.Lock()
 	since, waits := s.rebootRequested[moment]
@@ -239,7 +246,8 @@ func (s *snapshots) prepareFile(ctx context.Context, volume string, g snapshot.G
 		v, err = s.a.describeVolume(ctx, want)
 	}
 
-	// The volume is still loading, so its missing blocks must be readable from its source snapshot.
+	// The volume was created from an earlier snapshot and is still being filled from it. The blocks that its file lacks
+	// must be readable from there.
 	if err == nil && v.Source != "" && want != nil {
 		if g == (snapshot.Guest{}) {
 			err = s.a.loader.prepareOpen(ctx, want)
@@ -248,7 +256,8 @@ func (s *snapshots) prepareFile(ctx context.Context, volume string, g snapshot.G
 		}
 	}
 
-	// The file is an overlay that stores the path of its image. Correct the path in case the store has moved.
+	// The file is an overlay: it holds only the changes to an image, and the image's path. Correct that path, in case
+	// the folder of images has moved.
 	if err == nil && v.Image != "" && want != nil && g == (snapshot.Guest{}) {
 		var spec imagestore.Spec
 		if spec, err = s.a.specWithPassphrase(ctx, want); err == nil {
@@ -281,7 +290,8 @@ func (s *snapshots) prepareFile(ctx context.Context, volume string, g snapshot.G
 	return v.Location, err
 }
 
-// sourceUnreachable reports whether the repository from which a volume loads is unreachable.
+// sourceUnreachable reports whether this host cannot reach the repository (snapshot storage) from which a volume is
+// still being filled.
 func (s *snapshots) sourceUnreachable(ctx context.Context, want *agentpb.Volume) bool {
 	r, err := s.repositoryFor(ctx, want.SnapshotRepository)
 	if err == nil {
@@ -290,8 +300,9 @@ func (s *snapshots) sourceUnreachable(ctx context.Context, want *agentpb.Volume)
 	return errors.Is(err, repository.ErrAbsent)
 }
 
-// newJob builds the snapshot.Job for a snapshot. The servers store each progress report, so progress is reported at
-// most ten times.
+// newJob builds the snapshot.Job that reads a snapshot from the file at the location at, through the guest g if that is
+// not zero. written is the result of findGuest. If the job fails, it raises *again to the delay before the retry. The
+// servers store each progress report, so progress is rounded down to tens of percent.
 func (s *snapshots) newJob(ctx context.Context, want *agentpb.Snapshot, g snapshot.Guest, at imagestore.Location, written bool, again *time.Duration) (*snapshot.Job, error) {
 	key, err := s.a.snapshotKey(ctx, want.Id, want.Key)
 	if err != nil {
@@ -338,8 +349,7 @@ func (s *snapshots) newJob(ctx context.Context, want *agentpb.Snapshot, g snapsh
 	}, nil
 }
 
-// maxTries is the maximum number of attempts at a snapshot. A later attempt also captures the data that was written
-// since the previous attempt.
+// maxSnapshotAttempts is the maximum number of attempts to take one snapshot.
 const maxTries = 5
 
 // reportResult reports the result of a snapshot attempt to the servers, and returns the delay before a retry. Zero
@@ -372,8 +382,8 @@ func (s *snapshots) reportResult(ctx context.Context, want *agentpb.Snapshot, st
 
 // removeFailed frees the blocks of a failed snapshot. Any remaining blocks are removed when the snapshot is deleted.
 func (s *snapshots) removeFailed(ctx context.Context, id string) {
-	// Remove nothing without a session. The servers may have reassigned the snapshot to another host, which writes to
-	// the same folder.
+	// Remove nothing while this host is disconnected from the servers. They may have reassigned the snapshot to another
+	// host, which writes to the same folder.
 	if s.place == nil || s.a.controlConn.Load() == nil || s.a.assignments.Item("snapshot/"+id) == nil {
 		return
 	}
@@ -385,9 +395,9 @@ func (s *snapshots) removeFailed(ctx context.Context, id string) {
 	}
 }
 
-// isFinalFailure counts a failed attempt, and reports whether the snapshot fails permanently. If the guest ended during
-// the snapshot, the next attempt uses the disk's current content, and fails if the guest has written to the disk since.
-// A multi-volume snapshot that had begun is not retried, because its common point in time is lost.
+// isFinalFailure counts a failed attempt, and reports whether the snapshot fails permanently. That is the case after
+// maxSnapshotAttempts, after one of finalErrors, and for a snapshot in a group whose shared point in time was already
+// fixed, because a retry would capture a later time than the rest of the group.
 func (s *snapshots) isFinalFailure(want *agentpb.Snapshot, err error) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -396,7 +406,7 @@ func (s *snapshots) isFinalFailure(want *agentpb.Snapshot, err error) bool {
 	if s.begun[want.Id] && want.Moment != "" {
 		return true
 	}
-	delete(s.begun, want.Id) // the guest's next start must wait for the retry to begin
+	delete(s.begun, want.Id) // so that the guest's next start waits until the retry has fixed its point in time
 	return s.tries[want.Id] >= maxTries || slices.ContainsFunc(finalErrors, func(x error) bool { return errors.Is(err, x) })
 }
 
@@ -419,9 +429,10 @@ func (s *snapshots) setFileReaders(jobs []*snapshot.Job, end context.CancelFunc)
 	}
 }
 
-// readsFile reports whether a snapshot is reading a volume's file directly. If the volume's guest is about to start, it
-// also cancels that read. The snapshot is then taken through the guest's QEMU, before the guest executes its first
-// instruction. If the guest is already running, the read continues, and the volume is attached afterwards.
+// readsFile reports whether a snapshot is reading a volume's file directly. If the volume's guest is about to start,
+// readsFile also cancels that read. The snapshot is then taken through the guest's QEMU, before the guest executes its
+// first instruction. If the volume is instead being attached to a running guest, the read continues and the attachment
+// waits.
 func (s *snapshots) readsFile(volume string) bool {
 	instance := s.a.assignments.Volume(volume).GetInstanceId()
 	b := s.a.assignments.Boot(instance)

@@ -21,33 +21,34 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// snapshots creates the snapshots that are assigned to this host, and removes the data of deleted snapshots. Snapshots
-// are stored in a repository, which is a folder or a bucket. A chain of incremental snapshots that share blocks is
-// called a line.
+// snapshots creates the snapshots that the servers have assigned to this host, and removes the data of deleted
+// snapshots. Snapshots are stored in a repository, which is a folder or a bucket. A chain of incremental snapshots that
+// share blocks is called a line.
 type snapshots struct {
 	a          *Agent
-	maker      *snapshot.Maker  // nil on a simulated host
+	maker      *snapshot.Maker  // reads volumes and writes snapshots; nil on a simulated host
 	relocateMu longlock.RWMutex // write-locked while the repository moves to another location
-	place      *snapshot.Place  // the repository's location; a simulated host has it only for uploaded blocks
-	loop       *loop.Loop[string]
+	place      *snapshot.Place  // where the repository is; a simulated host stores only blocks that users upload there
+	// loop is the work queue that calls reconcile.
+	loop *loop.Loop[string]
 
-	replicas replicas
-	held     *heldDisks
+	replicas replicas   // the snapshots that are sent to or received from other hosts, for failover
+	held     *heldDisks // the old files of volumes that have moved away, which are converted into replicas
 
 	mu sync.Mutex
-	// begun contains the snapshots whose point in time is fixed, so that their guests may write.
+	// begun contains the IDs of the snapshots whose point in time is fixed. Later writes of a guest do not affect them.
 	begun map[string]bool
 	// fileReaders maps each volume whose file is being read directly, without a guest, to the function that cancels the
 	// read.
 	fileReaders     map[string]context.CancelFunc
 	tries           map[string]int       // the number of failed attempts, by snapshot
-	rebootRequested map[string]time.Time // when each group of snapshots began to wait for its guest's reboot
+	rebootRequested map[string]time.Time // when each group of snapshots began to wait for its guest's reboot, by the group's ID
 	// busy contains the instances and detached volumes that cannot start a new snapshot. The value is zero while a
 	// snapshot is in progress, and otherwise the earliest time for the next snapshot.
 	busy map[string]time.Time
-	// preempted contains the busy volumes whose NFS servers are waiting to start.
+	// preempted contains the busy volumes that hold a shared file system whose NFS server is waiting to start.
 	preempted map[string]bool
-	// collected contains each line's assignment as it was at the line's last garbage collection.
+	// collected maps a line's ID to the servers' description of the line at its last garbage collection.
 	collected map[string]*agentpb.Line
 }
 
@@ -89,6 +90,8 @@ func (s *snapshots) run(ctx context.Context) {
 	wg.Wait()
 }
 
+// keys returns the work items of the loop: "snapshot/ID" for each assigned snapshot, and "line/ID" for each line with
+// deleted snapshots.
 func (s *snapshots) keys() iter.Seq[string] {
 	var all []string
 	for _, kind := range []string{"snapshot/", "line/"} {
@@ -121,9 +124,9 @@ func (s *snapshots) hasPending(volume string) (wanted bool) {
 	return wanted
 }
 
-// readyToStart implements boot.Executor.Ready. It delays a guest's start until the pending snapshots of its volumes
-// have begun, so that they contain none of the guest's new writes. Replicas (snapshots for failover) do not delay a
-// start.
+// readyToStart is called before a guest executes its first instruction. It returns boot.ErrNotYet until the pending
+// snapshots of the guest's volumes have fixed their point in time, so that they contain none of the guest's new writes.
+// Replicas (snapshots for failover) do not delay a start.
 func (s *snapshots) readyToStart(b *agentpb.Boot) error {
 	var waits error
 	s.a.assignments.Each("snapshot/", func(i *agentpb.Item) {
@@ -140,6 +143,7 @@ func (s *snapshots) readyToStart(b *agentpb.Boot) error {
 	return waits
 }
 
+// hasVolume reports whether a volume is one of the disks of the guest that b describes.
 func hasVolume(b *agentpb.Boot, volume string) bool {
 	return b.GetRootVolume() == volume || slices.ContainsFunc(b.GetDisks(), func(d *agentpb.Disk) bool { return d.VolumeId == volume })
 }
@@ -152,7 +156,8 @@ func (s *snapshots) forgetVolume(id string) error {
 	return s.maker.Forget(id)
 }
 
-// reconcile creates one snapshot, or garbage-collects one line, depending on the key.
+// reconcile creates one snapshot, or garbage-collects one line, depending on the key. It returns the delay before it
+// must be called again, or zero.
 func (s *snapshots) reconcile(ctx context.Context, key string) (time.Duration, error) {
 	s.relocateMu.RLock()
 	defer s.relocateMu.RUnlock()
@@ -166,7 +171,7 @@ func (s *snapshots) reconcile(ctx context.Context, key string) (time.Duration, e
 
 	id := strings.TrimPrefix(key, "snapshot/")
 	want := item.GetSnapshot()
-	if want == nil { // the assignment is gone, so the servers have the result
+	if want == nil { // the servers withdraw an assignment once they have its result
 		s.mu.Lock()
 		delete(s.begun, id)
 		delete(s.tries, id)
@@ -242,8 +247,8 @@ func (s *snapshots) collectGarbage(ctx context.Context, l *agentpb.Line) error {
 		var err error
 		gone, err = s.removeBlocks(ctx, l)
 		if errors.Is(err, repository.ErrStale) || errors.Is(err, repository.ErrReadOnly) || errors.Is(err, snapshot.ErrNotOwner) {
-			// Not a failure: a newer assignment will follow, or this cloud was restored and may not delete from the
-			// repository yet.
+			// Not a failure. Either the servers' description of the line is outdated and a newer one will follow, or
+			// this cloud was restored from a backup and is not yet allowed to delete from the repository.
 			err = nil
 		} else if err == nil {
 			s.mu.Lock()

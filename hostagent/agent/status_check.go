@@ -9,8 +9,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// newStatusChecks creates the monitor for EC2's instance status checks, which test whether running guests respond on
-// the network.
+// newStatusChecks creates the monitor for instance status checks, which test whether running guests respond on the
+// network.
 func (a *Agent) newStatusChecks() *statuscheck.Monitor {
 	cfg := statuscheck.Config{
 		RunnableShare: a.runnableFraction,
@@ -22,8 +22,8 @@ func (a *Agent) newStatusChecks() *statuscheck.Monitor {
 	return statuscheck.NewMonitor(cfg)
 }
 
-// statusCheck makes sure that a running guest is monitored, and returns its latest instance status check. It returns
-// nil if the guest does not run.
+// statusCheck makes sure that a running guest is monitored, and returns the latest result of its status check. It
+// returns nil if the guest does not run, and an empty result if status is about another run of the instance than want.
 func (a *Agent) statusCheck(want *agentpb.Boot, status *agentpb.BootStatus) *agentpb.StatusCheck {
 	if status.Phase != boot.PhaseRunning {
 		a.statusChecks.Forget(status.InstanceId)
@@ -42,9 +42,9 @@ func (a *Agent) statusCheck(want *agentpb.Boot, status *agentpb.BootStatus) *age
 	})
 }
 
-// lastBoot returns when a guest's operating system last started or rebooted on this host, or zero. Resuming after a
-// migration or from saved memory does not count. Such a guest already has its addresses, and on a LAN it may have no
-// reason to send anything.
+// lastBoot returns when a guest's operating system last started or rebooted on this host, or zero. The status check
+// expects network traffic from a guest after that time. Resuming after a migration or from saved memory does not count,
+// because such a guest already has its addresses and may have no reason to send anything.
 func lastBoot(status *agentpb.BootStatus) time.Time {
 	continues := slices.ContainsFunc(status.Steps, func(s *agentpb.Step) bool {
 		return s.Name == boot.StepArrived || s.Name == boot.StepRestored
@@ -63,11 +63,12 @@ func lastBoot(status *agentpb.BootStatus) time.Time {
 	return time.Unix(0, latest)
 }
 
-// runnableFraction returns the fraction of time, from 0 to 1, in which the host lets a guest run. Status checks do not
-// count the remaining time against an unresponsive guest.
+// runnableFraction returns the fraction of time, from 0 to 1, in which the host lets a guest run. A status check
+// measures a guest's silence only in that time, so that a starved guest is not blamed. The result is 0 whenever the
+// guest's silence could have a cause on the host.
 func (a *Agent) runnableFraction(b *agentpb.Boot) float64 {
 	switch {
-	case b.To != nil: // a live migration throttles a guest that changes its memory too fast
+	case b.To != nil: // the guest is migrating away, and QEMU may slow it down so that its memory can be copied
 		return 0
 	case a.status.hypervisorUp() == 0: // without the hypervisor, a pause or a reboot would go unnoticed
 		return 0
@@ -82,8 +83,9 @@ func (a *Agent) runnableFraction(b *agentpb.Boot) float64 {
 	return served
 }
 
-// receivedFraction returns the CPU time that a guest has recently received, as a fraction of the time that it wanted. A
-// demand below one CPU is rounded up to one, because an idle guest's short waits are no sign of starvation.
+// receivedFraction returns the share of its recent CPU demand that a guest has received. The demand is the CPUs that it
+// used (busy) plus those that it waited for. A demand below one CPU is rounded up to one, because an idle guest's short
+// waits are no sign of starvation.
 func (h *loadHistory) receivedFraction(instance string) float64 {
 	h.mu.Lock()
 	defer h.mu.Unlock()

@@ -13,18 +13,21 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// stepCloudInit is the name of the event that is recorded when a guest's console shows that cloud-init has finished.
+// stepCloudInit is the name of the event that is recorded when a guest's console shows that cloud-init, the program
+// that configures a guest at startup, has finished.
 const stepCloudInit = "cloud-init-finished"
 
-// guestSteps records the events during a boot that the guest itself triggers: a DHCP lease, a metadata token, a read of
-// its user data, and the end of cloud-init. They are added to the steps in the boot's status.
+// guestSteps records the steps (timestamped events) that a guest itself triggers: it gets an address by DHCP, requests
+// a token or its user data from the metadata service, or finishes cloud-init. The steps are reported to the servers
+// with the status of the boot. A boot is one run of an instance, and the epoch is its number.
 type guestSteps struct {
 	agent       *Agent
 	mu          sync.Mutex
-	seen        map[string][]*agentpb.Step // by instance and epoch
+	seen        map[string][]*agentpb.Step // the recorded steps, by stepKey
 	logModified map[string]time.Time       // each console log's modification time at the last check, by instance
 }
 
+// stepKey returns the key of a boot in guestSteps.seen.
 func stepKey(instance string, epoch int64) string { return fmt.Sprintf("%s/%d", instance, epoch) }
 
 // record adds a step to a boot, unless the boot already has a step with that name.
@@ -43,6 +46,7 @@ func (s *guestSteps) record(instance string, epoch int64, name string, at time.T
 	s.agent.bootLoop.Hint(instance)
 }
 
+// list returns the recorded steps of a boot.
 func (s *guestSteps) list(instance string, epoch int64) []*agentpb.Step {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -73,6 +77,7 @@ func (s *guestSteps) consoleChanged(instance string) bool {
 	return true
 }
 
+// has reports whether a boot has a step with the given name.
 func (s *guestSteps) has(instance string, epoch int64, name string) bool {
 	for _, st := range s.list(instance, epoch) {
 		if st.Name == name {
@@ -86,9 +91,9 @@ func (s *guestSteps) has(instance string, epoch int64, name string) bool {
 // Datasource DataSourceEc2Local.  Up 120.21 seconds".
 var cloudInitFinished = regexp.MustCompile(`Cloud-init v\. \S+ finished at (\w{3}, \d\d \w{3} \d{4} \d\d:\d\d:\d\d [+-]\d{4})\.`)
 
-// checkConsole checks a running guest's console for cloud-init's last line, a CD's prompt for a key, and a firmware
-// message that there is nothing to boot. It returns the delay before the next check. The delay grows as the guest runs
-// longer, because many guests print none of these.
+// checkConsole checks a running guest's console for three messages: cloud-init's last line, an installation CD's "press
+// any key" prompt, which it answers, and the firmware's complaint that there is nothing to boot. It returns the delay
+// before the next check. The delay grows as the guest runs longer, because many guests print none of these.
 func (a *Agent) checkConsole(ctx context.Context, instance string) (time.Duration, error) {
 	b := a.assignments.Boot(instance)
 	if b == nil || a.reports.phase(instance, b.Epoch) != boot.PhaseRunning {
@@ -109,8 +114,8 @@ func (a *Agent) checkConsole(ctx context.Context, instance string) (time.Duratio
 	return min(max(time.Second, a.clock.now().Sub(time.Unix(0, b.AcceptedUnixNano))/8), 10*time.Minute), nil
 }
 
-// lookForCloudInit records the step if the console has cloud-init's last line from this boot. The log also contains
-// earlier boots.
+// lookForCloudInit records stepCloudInit if the console log has cloud-init's last line. The log also covers earlier
+// boots, so the time in that line must not be before this boot began.
 func (a *Agent) lookForCloudInit(b *agentpb.Boot) {
 	if !a.steps.consoleChanged(b.InstanceId) {
 		return

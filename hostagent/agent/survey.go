@@ -16,10 +16,10 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// A survey returns at most maxSurveyLines lines of each kind from the kernel's log, each cut to maxSurveyLineLength.
+// Limits on what survey returns from the kernel's log.
 const (
-	maxSurveyLines      = 10
-	maxSurveyLineLength = 500
+	maxSurveyLines      = 10  // for denials and for faults, each
+	maxSurveyLineLength = 500 // a longer line is cut
 )
 
 // survey reports the host's hardware models, software versions and recent problems in the kernel's log, for Mica's
@@ -37,7 +37,7 @@ func (a *Agent) survey(ctx context.Context, in *agentpb.Survey) ([]byte, error) 
 	if h, ok := a.cfg.Hypervisor.(interface {
 		Versions(context.Context) (string, error)
 	}); ok {
-		// The error is ignored, because the checks of `mica doctor` report problems with libvirt.
+		// The error is ignored, because the command `mica doctor` already reports problems with the hypervisor.
 		out.Hypervisor, _ = h.Versions(ctx)
 	}
 

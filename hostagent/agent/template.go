@@ -22,11 +22,10 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// The messages that the image's fast launch agent prints on the serial console: one early in the boot, and one when the
-// guest can be saved.
+// The messages that the fast launch agent, a service inside the guest's image, prints on the serial console.
 const (
-	templateBegun = "mica-fast-launch: preparing"
-	templateReady = "mica-fast-launch: ready"
+	templateBegun = "mica-fast-launch: preparing" // printed early in the boot
+	templateReady = "mica-fast-launch: ready"     // printed when the guest can be saved
 )
 
 const (
@@ -36,14 +35,14 @@ const (
 
 var errNoFastLaunchAgent = errors.New("the image lacks the fast launch agent (mica-fast-launch.service); images built by `mica image build debian` include it")
 
-// templates prepares the templates for fast launch, one at a time. It boots a guest from an image and saves it, so that
-// new instances can resume from that state instead of booting. A template consists of a volume that belongs to no
-// instance, and a file of saved memory. Its folder, which contains the console log, is created first and removed last,
-// so that leftovers can be found.
+// templates prepares the templates for fast launch, one at a time. A template is a guest that was booted from an image
+// and then saved, so that new instances can resume from it instead of booting. It consists of a volume that belongs to
+// no instance, and a file of saved memory. Each template also has a folder for its console log. The folder is created
+// first and removed last, so that a half-made or half-removed template can be found after a crash.
 type templates struct {
 	a      *Agent
-	dir    string
-	loop   *loop.Loop[string]
+	dir    string               // contains one folder for each template, named by its ID
+	loop   *loop.Loop[string]   // the work queue that calls reconcile
 	failed map[string]time.Time // when each template last failed; used only by the loop's single worker
 }
 
@@ -56,6 +55,7 @@ func newTemplates(a *Agent) *templates {
 	return t
 }
 
+// keys returns the IDs of the templates that the servers have assigned to this host, or that have a folder here.
 func (t *templates) keys() iter.Seq[string] {
 	var all []string
 	t.a.assignments.Each("template/", func(i *agentpb.Item) { all = append(all, i.GetTemplate().GetId()) })
@@ -66,8 +66,8 @@ func (t *templates) keys() iter.Seq[string] {
 	return slices.Values(all)
 }
 
-// volumeID returns the ID of a template's disk. It depends on the host, because hosts that share storage may have
-// different processors and each needs its own template.
+// volumeID returns the ID of a template's volume. The ID includes a hash of the host's ID, because hosts that share
+// storage may have different processors, and each then needs its own copy of the template.
 func (t *templates) volumeID(id string) string {
 	return ids.Volume + "-" + fmt.Sprintf("%x", sha256.Sum256([]byte(t.a.cfg.HostID+id)))[:17]
 }
@@ -80,6 +80,7 @@ func (t *templates) ready(id string, b *agentpb.Boot) bool {
 	return has && string(key) == t.hardwareKey(b)
 }
 
+// hardwareKeyFile returns the path of the file that stores the hardwareKey with which a template was saved.
 func (t *templates) hardwareKeyFile(id string) string { return filepath.Join(t.dir, id, "hardware") }
 
 // hardwareKey returns a fingerprint of the virtual hardware that the guest b would get on this host.
@@ -87,8 +88,8 @@ func (t *templates) hardwareKey(b *agentpb.Boot) string {
 	return boot.HardwareKey(t.a.cfg.Hypervisor, t.a.cfg.Accel, b.GetHardware())
 }
 
-// clone creates the root volume of a fast launch as a copy of its template. Without a template, the volume is created
-// in the usual way.
+// clone creates the root volume of a fast-launched instance as a copy of its template's volume. It does nothing for
+// other volumes, or if the template is not ready. Such a volume is later created from its image as usual.
 func (t *templates) clone(want *agentpb.Volume) {
 	b := t.a.assignments.Boot(want.InstanceId)
 	if b.GetRootVolume() != want.Id || want.Exists || want.Incoming || !ids.Valid(ids.Template, b.Memory) || !t.ready(b.Memory, b) {
@@ -99,7 +100,8 @@ func (t *templates) clone(want *agentpb.Volume) {
 	}
 }
 
-// reconcile creates or removes a template to match its assignment, and reports its status.
+// reconcile creates a template that the servers have assigned to this host, or removes one that they no longer assign,
+// and reports its status.
 func (t *templates) reconcile(ctx context.Context, id string) (time.Duration, error) {
 	want, status := t.a.assignments.Item("template/"+id).GetTemplate(), &agentpb.TemplateStatus{Id: id}
 	switch {
@@ -129,8 +131,8 @@ func (t *templates) reconcile(ctx context.Context, id string) (time.Duration, er
 	return 0, nil
 }
 
-// create boots and saves a template. failure is a problem with the image, and is shown to its user. err is a problem
-// with this host.
+// create boots and saves a template. failure is a problem with the image, and is shown to the user who enabled fast
+// launch. err is a problem with this host.
 func (t *templates) create(ctx context.Context, want *agentpb.Template) (failure, err error) {
 	id, cfg, port := want.Id, &t.a.cfg, localVolumes{t.a}
 	b, root := proto.CloneOf(want.Guest), proto.CloneOf(want.Root)
@@ -186,7 +188,8 @@ func (t *templates) create(ctx context.Context, want *agentpb.Template) (failure
 	}
 }
 
-// checkTemplateConsole determines from a template's console output whether its guest is ready to be saved, or will never be ready.
+// checkTemplateConsole determines from a template's console output whether its guest is ready to be saved. after is the
+// time since the guest started. A failure means that the guest will never be ready.
 func checkTemplateConsole(output []byte, after time.Duration) (ready bool, failure error) {
 	has := func(words string) bool { return bytes.Contains(output, []byte(words)) }
 	switch {

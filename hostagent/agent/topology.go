@@ -5,9 +5,10 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// addTopology adds the host's NUMA nodes to a Hello, and subtracts the dedicated cores and huge pages from its shared
-// capacity. The host does the subtraction because older servers do not know about them, and would give the same CPUs
-// and memory to other guests.
+// addTopology adds the host's NUMA nodes (groups of CPUs with their local memory) to the Hello, the first message that
+// the agent sends to a server. It also subtracts from the general capacity the cores and the huge memory pages that are
+// set aside for the exclusive use of guests. The host does that subtraction because older servers do not know about
+// these reservations, and would give the same CPUs and memory to other guests.
 func addTopology(hello *agentpb.Hello, host topology.Host) {
 	hello.CoresProblem = host.Problem()
 	hello.MemoryMib = max(hello.MemoryMib-int64(host.HugeMiB()), 0)

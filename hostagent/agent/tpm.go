@@ -11,8 +11,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// readTPM returns the current state of the virtual TPM that is stored with a root volume, or nil. The state contains
-// the guest's secrets, such as disk encryption keys.
+// readTPM returns the current state of the virtual TPM (a security chip) that is stored with a root volume, or nil. The
+// state contains the guest's secrets, such as disk encryption keys.
 func (a *Agent) readTPM(volume string) ([]byte, error) {
 	want := a.assignments.Volume(volume)
 	tpms, ok := a.cfg.Hypervisor.(hypervisor.TPMReader)
@@ -31,9 +31,9 @@ func (a *Agent) readTPM(volume string) ([]byte, error) {
 	return tpms.TPMState(instance, path)
 }
 
-// tpmForDetach returns the TPM state of a root volume that is being detached, so that the servers can keep it. If there
-// is no state, it checks that the volume's file exists. Otherwise unavailable storage would look like a guest without
-// TPM state.
+// tpmForDetach returns the TPM state of a root volume that is being detached, so that the servers can keep it. If it
+// finds no state and the volume's file is missing too, it returns an error, so that unavailable storage is not mistaken
+// for a guest without a TPM.
 func (a *Agent) tpmForDetach(ctx context.Context, volume string) ([]byte, error) {
 	state, err := a.readTPM(volume)
 	if want := a.assignments.Volume(volume); err == nil && state == nil && want.GetExists() && a.cfg.Images != nil {
@@ -42,8 +42,8 @@ func (a *Agent) tpmForDetach(ctx context.Context, volume string) ([]byte, error)
 	return state, err
 }
 
-// inheritTPM gives a root volume its instance's TPM state. It prefers the state that the servers sent in the
-// assignment. Otherwise, if the volume has no TPM state yet, it copies the state from the root volume that it replaces.
+// inheritTPM gives a root volume its instance's TPM state. It uses the state that the servers sent in want, if there is
+// any. Failing that, a volume without TPM state gets the state of the instance's previous root volume.
 func (a *Agent) inheritTPM(want *agentpb.Volume) error {
 	if want.GetIncoming() || (want.GetReplaces() == "" && len(want.GetTpm()) == 0) {
 		return nil

@@ -19,14 +19,15 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// transfers imports disks as snapshots, and exports them. Transfers take a long time, so they have their own loop.
+// transfers imports disk image files as snapshots, and exports snapshots and images as such files. Transfers take a
+// long time, so they have their own work queue.
 type transfers struct {
 	a        *Agent
-	loop     *loop.Loop[string]
-	ovaCache ovaDiskCache
+	loop     *loop.Loop[string] // the work queue that calls reconcile
+	ovaCache ovaDiskCache       // disks that were unpacked from VM archives (OVA files) and await their import
 
 	mu   sync.Mutex
-	busy map[string]bool // by the ID of the snapshot or the export
+	busy map[string]bool // the transfers in progress, by the ID of the snapshot or the export
 }
 
 func newTransfers(a *Agent) *transfers {
@@ -38,6 +39,8 @@ func newTransfers(a *Agent) *transfers {
 	return t
 }
 
+// keys returns the keys of the imports and exports that the servers have assigned to this host. Because the loop calls
+// it periodically, it also prunes ovaCache.
 func (t *transfers) keys() iter.Seq[string] {
 	t.pruneOVACache()
 	var all []string
@@ -66,7 +69,7 @@ func (t *transfers) setBusy(id string, busy bool) {
 	}
 }
 
-// reconcile imports or exports one disk, and reports the result.
+// reconcile imports or exports one disk, and reports the result. It returns the delay before a retry, or zero.
 func (t *transfers) reconcile(ctx context.Context, key string) (time.Duration, error) {
 	item := t.a.assignments.Item(key)
 	if item == nil {
@@ -111,7 +114,7 @@ func (t *transfers) reconcile(ctx context.Context, key string) (time.Duration, e
 	return 0, nil
 }
 
-// cancelWhenUnassigned calls end as soon as the assignment with the given key is gone.
+// cancelWhenUnassigned calls end as soon as the servers withdraw the transfer with the given key from this host.
 func (t *transfers) cancelWhenUnassigned(ctx context.Context, key string, end context.CancelCauseFunc) {
 	tick := time.NewTicker(time.Second)
 	defer tick.Stop()
@@ -125,7 +128,8 @@ func (t *transfers) cancelWhenUnassigned(ctx context.Context, key string, end co
 	end(snapshot.ErrUnwanted)
 }
 
-// transferErrorMessage formats an error with EC2's prefix ClientError or ServerError, according to its cause.
+// transferErrorMessage formats an error for the user. As in the EC2 API, the prefix is ClientError if the user's input
+// is at fault, and ServerError if the cloud is.
 func transferErrorMessage(err error) string {
 	var refused *imagestore.RefusedError
 	switch {
@@ -142,7 +146,8 @@ func transferErrorMessage(err error) string {
 // errSource means that a disk's file could not be read from the location that the user gave.
 var errSource = errors.New("cannot read the disk file")
 
-// reportProgress reports the progress of a transfer. The servers store each report, so there are at most ten for each stage.
+// reportProgress reports the stage and the progress of a transfer, with the disk's properties from of. The servers
+// store each report, so the progress is rounded down to tens of percent.
 func (t *transfers) reportProgress(of *agentpb.SnapshotStatus, stage string, percent int) {
 	t.a.reports.setSnapshot(&agentpb.SnapshotStatus{
 		Id: of.Id, Stage: stage, Progress: int32(percent / 10 * 10), Bytes: of.Bytes, BootMode: of.BootMode, SizeGib: of.SizeGib, Begun: true,
@@ -182,8 +187,8 @@ func (t *transfers) importDisk(ctx context.Context, want *agentpb.Snapshot, stat
 	return err
 }
 
-// fetchDisk returns the qcow2 file of a disk to import, and the disk's virtual size. The caller must call drop when it
-// no longer needs the file.
+// fetchDisk returns the path of a file in QEMU's qcow2 format that holds the disk to import, and the disk's size in
+// bytes as a guest would see it. The caller must call drop when it no longer needs the file.
 func (t *transfers) fetchDisk(ctx context.Context, from *agentpb.Import, status *agentpb.SnapshotStatus) (path string, size int64, drop func(), err error) {
 	if from.Digest != "" {
 		path, err = t.imageFile(ctx, from.Digest)
@@ -219,7 +224,7 @@ type progressReader struct {
 	r          io.Reader
 	n          int64 // the number of bytes read so far
 	onProgress func(n int64)
-	err        error
+	err        error // the last error from r, other than io.EOF
 }
 
 func (c *progressReader) Read(p []byte) (int, error) {

@@ -15,12 +15,13 @@ import (
 
 var (
 	// errInterrupted means that a server or its object store became unavailable. The transfer starts again after
-	// interruptedPause.
+	// interruptedRetryDelay.
 	errInterrupted = errors.New("the transfer was interrupted")
 	// errBucket means that the bucket, its policies or its quota do not allow the transfer.
 	errBucket = errors.New("the bucket refused the request")
 )
 
+// interruptedRetryDelay is the wait before an interrupted import or export starts again.
 const interruptedPause = 15 * time.Second
 
 // bucketError converts a gRPC error from ReadObject or WriteObject to errInterrupted or errBucket, where one of them
@@ -35,8 +36,8 @@ func bucketError(err error) error {
 	return err
 }
 
-// readFromServer opens the S3 object that an import reads, as a stream from the server, and returns its size. The
-// stream ends with ctx.
+// readFromServer opens the object in a bucket from which the given snapshot is imported. It returns the object's
+// content, streamed through a server until ctx ends, and its size.
 func (t *transfers) readFromServer(ctx context.Context, snapshot string) (io.ReadCloser, int64, error) {
 	client, err := t.a.bulkClient()
 	if err != nil {

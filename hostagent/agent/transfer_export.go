@@ -36,7 +36,7 @@ func (t *transfers) export(ctx context.Context, want *agentpb.Export, status *ag
 		return err
 	}
 	err = to.WriteObject(ctx, want.Object, from, file.Size)
-	// The export was canceled, so remove what was written.
+	// If the export was canceled, remove what was written.
 	if context.Cause(ctx) != nil && t.a.assignments.Item("export/"+want.Id) == nil {
 		return to.DeleteObject(context.WithoutCancel(ctx), want.Object)
 	}
@@ -83,7 +83,8 @@ func (t *transfers) convert(ctx context.Context, want *agentpb.Export, status *a
 	return images.Export(ctx, url, imagestore.FormatRaw, format)
 }
 
-// serveNBD serves a disk as a network block device (NBD) on a Unix socket, for qemu-img to read, until stop is called.
+// serveNBD serves a disk as a network block device (NBD) on a Unix socket until stop is called. It returns the URL from
+// which qemu-img, QEMU's conversion tool, can read the disk.
 func (t *transfers) serveNBD(ctx context.Context, name string, disk blocks.Disk) (url string, stop func(), err error) {
 	dir, err := os.MkdirTemp("", "mica-export-")
 	if err != nil {

@@ -14,12 +14,13 @@ import (
 // unpacked with the root disk are cached for those imports. If the cache is lost, an import reads the whole archive
 // again.
 
-// ovaDiskCache holds the unpacked disks of OVAs until their own imports take them.
+// ovaDiskCache holds the unpacked disks of OVAs (archives of virtual machines) until each disk's import takes it.
 type ovaDiskCache struct {
 	mu    sync.Mutex
 	files map[ovaDiskKey]*imagestore.Disk
 }
 
+// ovaDiskKey identifies one disk of an OVA that is being imported.
 type ovaDiskKey struct {
 	root string // the ID of the root disk's snapshot
 	disk int32  // the disk's position in the OVA; the root disk is 0
@@ -50,7 +51,8 @@ func (s *ovaDiskCache) take(key ovaDiskKey) *imagestore.Disk {
 	return d
 }
 
-// pruneOVACache deletes the cached disks that no assigned import can need.
+// pruneOVACache deletes each cached disk for which this host has neither the disk's own import nor that of its root
+// disk.
 func (t *transfers) pruneOVACache() {
 	t.ovaCache.mu.Lock()
 	defer t.ovaCache.mu.Unlock()
@@ -108,8 +110,9 @@ func (t *transfers) examineDisk(ctx context.Context, images *imagestore.Store, f
 	return d, nil
 }
 
-// describeAgain reads an import's file once more if its snapshot is complete but the servers have not received its description.
-// Without that, they would create an image that lacks the other disks of an OVA.
+// describeAgain reads an import's file once more to fill in status, if the snapshot is complete but the servers have
+// not received the OVA's description. The description has the number of disks, and without it the servers would import
+// only the root disk.
 func (t *transfers) describeAgain(ctx context.Context, from *agentpb.Import, status *agentpb.SnapshotStatus) error {
 	if !from.AllDisks || from.Described {
 		return nil

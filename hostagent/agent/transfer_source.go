@@ -35,7 +35,7 @@ func (t *transfers) simulateImport(ctx context.Context, from *agentpb.Import, st
 	return nil
 }
 
-// examine downloads an import's file into an image store, and validates it. The caller must close the disk.
+// fetchAndValidate downloads an import's file into an image store, and validates it. The caller must close the disk.
 func (t *transfers) examine(ctx context.Context, images *imagestore.Store, from *agentpb.Import, status *agentpb.SnapshotStatus) (*imagestore.Disk, error) {
 	t.reportProgress(status, "pending", 0)
 	digest, err := t.checksum(ctx, from)
@@ -97,8 +97,9 @@ func (t *transfers) checksum(ctx context.Context, from *agentpb.Import) (downloa
 	return digest, nil
 }
 
-// openSource opens the file to import, and returns its length, or -1 if that is unknown. If the file is verified by a
-// checksum, it may come from a mirror without TLS.
+// openSource opens the file that is to be imported as the snapshot id, and returns its length, or -1 if that is
+// unknown. verified means that the caller compares the file with a checksum, so the file may safely come from a mirror
+// without TLS.
 func (t *transfers) openSource(ctx context.Context, id string, from *agentpb.Import, verified bool) (file io.ReadCloser, length int64, err error) {
 	switch {
 	case from.Upload != "" && t.a.cfg.OpenUpload == nil:
@@ -129,7 +130,7 @@ func (t *transfers) openSource(ctx context.Context, id string, from *agentpb.Imp
 	return f, f.Size, nil
 }
 
-// openObject opens a disk's file in a bucket.
+// openBucketObject opens a disk's file in a bucket.
 func openObject(ctx context.Context, from *agentpb.Import) (file io.ReadCloser, length int64, err error) {
 	at, err := repository.ObjectsAt(from.Place)
 	if err != nil {

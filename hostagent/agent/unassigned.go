@@ -6,8 +6,9 @@ import (
 )
 
 // isRunning reports whether a boot (one run of an instance) has started on this host and has not ended. If the servers
-// stop assigning such a boot, its guest is kept running, because they may only have lost their state. An unassigned
-// boot that has not started yet is abandoned, and an ended boot is cleaned up.
+// stop assigning such a boot to this host, its guest keeps running, because the servers may merely have lost their
+// data. It is then called a kept guest. An unassigned boot that has not started yet is abandoned, and an ended boot is
+// cleaned up.
 func (a *Agent) isRunning(b *agentpb.Boot) bool {
 	if p := a.reports.phase(b.InstanceId, b.Epoch); p >= boot.PhaseEnded || b.From != nil {
 		return false
@@ -15,7 +16,7 @@ func (a *Agent) isRunning(b *agentpb.Boot) bool {
 	return a.executor.Runs(b.InstanceId, b.Epoch)
 }
 
-// setKeptGuests lists the guests that this host keeps although no server assigns them, with their volumes.
+// keptGuests lists the guests that this host keeps although no server assigns them, with their volumes.
 func (a *Agent) keptGuests() *agentpb.KeptGuests {
 	out := new(agentpb.KeptGuests)
 	if !a.assignments.HasKept() {
@@ -37,8 +38,8 @@ func (a *Agent) keptGuests() *agentpb.KeptGuests {
 	return out
 }
 
-// endKept marks an unassigned (kept) guest for destruction. The loops then destroy it, and forget it once its resources
-// are released.
+// endKept marks an unassigned (kept) guest for destruction. The agent then destroys the guest in the background, and
+// forgets it once its resources are released.
 func (a *Agent) endKept(c *agentpb.EndKept) error {
 	b := a.assignments.KeptBoot(c.InstanceId)
 	if err := a.assignments.EndKept(c.InstanceId, c.DeleteVolume); err != nil {
@@ -50,7 +51,7 @@ func (a *Agent) endKept(c *agentpb.EndKept) error {
 
 // updateKept reports the current status of an unassigned (kept) guest, or forgets the guest if it was marked for
 // destruction and its resources are released. A guest that shut down by itself stays listed, because its volume is on
-// this host and the servers can still adopt it.
+// this host and the servers can still register it as an instance again.
 func (a *Agent) updateKept(want *agentpb.Boot, s *agentpb.BootStatus) error {
 	// If the root volume is being deleted, the guest is forgotten after that deletion.
 	if want != nil && s.Phase >= boot.PhaseReleased && !a.assignments.Volume(want.RootVolume).GetDeleted() {
@@ -60,7 +61,7 @@ func (a *Agent) updateKept(want *agentpb.Boot, s *agentpb.BootStatus) error {
 	return nil
 }
 
-// forgetKept removes an unassigned guest from the saved assignments.
+// forgetKept removes an unassigned (kept) guest from the list of guests that the agent has saved on disk.
 func (a *Agent) forgetKept(instance string) error {
 	if err := a.assignments.ForgetKept(instance); err != nil {
 		return err

@@ -15,14 +15,14 @@ import (
 // because it can be read again from their console logs.
 type unbootableGuests struct {
 	mu   sync.Mutex
-	seen map[string]seenConsole // by instance
+	seen map[string]seenConsole // the latest check, by instance
 }
 
-// seenConsole is the result of checking a console log, with the log's modification time.
+// consoleCheck is the result of searching a console log for the firmware's message that there is nothing to boot.
 type seenConsole struct {
-	epoch   int64
-	changed time.Time
-	reason  string
+	epoch   int64     // the number of the instance's run that was checked
+	changed time.Time // the log's modification time
+	reason  string    // the message for the user; empty if the firmware did not complain
 }
 
 // reason returns why a guest's firmware could not boot, or "".
@@ -50,7 +50,7 @@ func (a *Agent) checkUnbootable(b *agentpb.Boot) bool {
 	was := u.seen[b.InstanceId]
 	u.mu.Unlock()
 
-	// Ignore a log that has not changed since this boot began, because it contains only earlier boots.
+	// Ignore a log that has not changed since this run of the instance began, because it covers only earlier runs.
 	if said := a.lastOutputTime(b.InstanceId); !said.IsZero() && said.UnixNano() >= b.AcceptedUnixNano {
 		if now.changed = said; was.epoch == now.epoch && was.changed.Equal(now.changed) {
 			return was.reason != ""
@@ -74,7 +74,7 @@ func (a *Agent) checkUnbootable(b *agentpb.Boot) bool {
 	return now.reason != ""
 }
 
-// unbootableMessage builds the message for the instance's owner from the firmware's console output.
+// unbootableMessage builds the message for the instance's user from the firmware's console output.
 func unbootableMessage(b *agentpb.Boot, output string) string {
 	by := "a BIOS"
 	if slices.Contains(b.Firmware, firmware.UEFI) {

@@ -19,29 +19,35 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// BlockServer serves the blocks of snapshots to QEMU over NBD (network block device) sockets. See blockserver.Client.
+// BlockServer serves snapshots to QEMU as disks, over NBD (network block device) sockets. A disk is named by the ID of
+// the volume that loads from it.
 type BlockServer interface {
+	// Serve starts or continues serving a disk. problem describes a failure to read its snapshot, or is empty.
 	Serve(ctx context.Context, d blockserver.Disk) (problem string, err error)
+	// Drop stops serving a disk.
 	Drop(ctx context.Context, disk string) error
+	// Socket returns the path of the Unix socket on which the host's tools can read a disk.
 	Socket(disk string) string
+	// URL returns the NBD URL of a disk on that socket.
 	URL(disk string) string
 }
 
-// volumeLoader lets guests use volumes that are still loading from their snapshots. Such a volume's file is a qcow2
-// overlay. QEMU reads the blocks that the file lacks from the block server, and also copies them into the file in the
-// background. While the file is incomplete, its VolumeInfo.Source holds the block server's URL.
+// volumeLoader lets guests use volumes that are still loading, that is, being filled from their snapshots. Such a
+// volume's file is an overlay: it starts empty, and names a source for the blocks that it lacks. QEMU reads those
+// blocks from the BlockServer, and also copies them into the file in the background. While the file is incomplete, its
+// VolumeInfo.Source holds the BlockServer's URL.
 type volumeLoader struct {
 	a    *Agent
-	loop *loop.Loop[string]
+	loop *loop.Loop[string] // the work queue that calls reconcile
 
 	mu       sync.Mutex
-	progress map[string]loadProgress
+	progress map[string]loadProgress // by volume ID
 }
 
 // loadProgress is a volume's loading progress.
 type loadProgress struct {
 	percent int
-	problem string // an error in reading from the repository
+	problem string // the latest error in reading the snapshot, or ""
 }
 
 func newVolumeLoader(a *Agent) *volumeLoader {
@@ -68,11 +74,13 @@ func (l *volumeLoader) loadsLazily(want *agentpb.Volume) bool {
 	if !l.supported() || (want.Loading && want.SnapshotAt == nil && !want.Fetch && !want.Cd && want.FileServer == nil && l.a.cfg.VolumesAtOnce && !l.a.cfg.Images.InCeph(want.Id)) {
 		return l.supported()
 	}
-	// The file may be incomplete although the servers do not know that, for example after a restore of their state.
+	// The file may be incomplete although the servers do not know that, for example after they were restored from a
+	// backup.
 	have, err := l.a.cfg.Images.Volume(want.Id)
 	return err == nil && have.Source != ""
 }
 
+// keys returns the IDs of the volumes whose files are still incomplete.
 func (l *volumeLoader) keys() iter.Seq[string] {
 	return func(yield func(string) bool) {
 		if !l.supported() {
@@ -92,7 +100,8 @@ func (l *volumeLoader) createOverlay(ctx context.Context, want *agentpb.Volume) 
 	images := l.a.cfg.Images
 	have, err := images.Volume(want.Id)
 	switch {
-	// A migration sends only changes, which must not be applied to this old content.
+	// The volume is arriving with a migrating guest, which sends only its changes to the snapshot. They must not be
+	// applied to a file that is left from an earlier stay on this host.
 	case err == nil && (have.Source == "" || have.SourceDetached) && want.Incoming:
 		return &boot.Failure{Code: "Server.InternalError", Message: "this host still has an old file of volume " + want.Id}
 	case err == nil && have.Source == "":
@@ -133,12 +142,13 @@ func (l *volumeLoader) prepareOpen(ctx context.Context, want *agentpb.Volume) er
 	switch {
 	case err != nil:
 		return err
-	case have.SourceDetached && !want.Loading: // an older agent told the servers that loading is complete
+	// An older release of the agent has already told the servers that loading is complete.
+	case have.SourceDetached && !want.Loading:
 		return images.SyncAndForgetSource(want.Id)
 	}
 
-	// Loose means that QEMU has copied all blocks and removed the source from the file, but the blocks may not be
-	// durable yet. Rejoin restores the source.
+	// SourceDetached means that QEMU has copied all blocks and removed the source's URL from the file, but a crash may
+	// have lost some of the copied blocks. Write the URL back, so that lost blocks are loaded again.
 	if err := l.serve(ctx, want); err != nil || !have.SourceDetached {
 		return err
 	}
@@ -197,8 +207,8 @@ func (l *volumeLoader) updateProgress(volume string, change func(*loadProgress))
 	l.progress[volume] = s
 }
 
-// backing returns the backing disk from which QEMU reads the blocks that a volume's file lacks, or nil if the file is
-// complete.
+// backing describes to QEMU the disk from which it reads the blocks that a volume's file lacks. It returns nil if the
+// file is complete.
 func (l *volumeLoader) backing(ctx context.Context, want *agentpb.Volume) (*hypervisor.Disk, error) {
 	have, err := l.a.cfg.Images.Volume(want.Id)
 	if err != nil || have.Source == "" {
@@ -222,7 +232,7 @@ func (l *volumeLoader) addProgress(s *agentpb.VolumeStatus, have imagestore.Volu
 	}
 }
 
-// reconcile advances the loading of one volume.
+// reconcile advances the loading of one volume. It returns the delay until the next call, or zero if loading is over.
 func (l *volumeLoader) reconcile(ctx context.Context, id string) (time.Duration, error) {
 	want := l.a.assignments.Volume(id)
 	have, err := l.a.cfg.Images.Volume(id)
@@ -231,7 +241,8 @@ func (l *volumeLoader) reconcile(ctx context.Context, id string) (time.Duration,
 	} else if err != nil {
 		return 0, err
 	}
-	if l.a.awaitsTakeOver(id) { // the file is from before a failover, and another volume will take it over
+	// After a failover, the old file with this name belongs to another volume, and is about to be renamed.
+	if l.a.awaitsTakeOver(id) {
 		return time.Second, nil
 	}
 
@@ -277,16 +288,17 @@ func (l *volumeLoader) loadThroughGuest(ctx context.Context, want *agentpb.Volum
 		return err
 	}
 	l.updateProgress(want.Id, func(s *loadProgress) { s.percent = max(s.percent, percent) })
-	if whole { // make the data durable before the servers allow the snapshot to be deleted
+	if whole { // the servers allow the snapshot's deletion once loading is complete, so sync the data to disk first
 		return l.a.cfg.Images.SyncAndForgetSource(want.Id)
 	}
 	return nil
 }
 
 // loadWithoutGuest copies, in the background, the missing blocks of a volume that no guest uses: a volume that moves to
-// another host, a restored volume, or a CD.
+// another host, a volume that is restored from a backup, or a CD.
 func (l *volumeLoader) loadWithoutGuest(ctx context.Context, want *agentpb.Volume) error {
-	// A guest does not open a CD until it is complete.
+	// Leave a volume alone if a guest may have it open. A CD is the exception, because a guest does not open it until
+	// it is complete.
 	if guest, err := l.a.executor.Holder(want.Id); err != nil || (guest != "" && !want.Cd) {
 		return err
 	}
@@ -302,7 +314,8 @@ func (l *volumeLoader) loadWithoutGuest(ctx context.Context, want *agentpb.Volum
 
 // copyRest copies all missing blocks into a volume's file, and returns when it has finished.
 func (l *volumeLoader) copyRest(ctx context.Context, want *agentpb.Volume) error {
-	// Copy the UEFI variables before the servers allow the snapshot to be deleted.
+	// The snapshot also contains the guest's firmware settings (UEFI variables). Copy them first, because the snapshot
+	// may be deleted as soon as loading is complete.
 	if err := l.a.snapshots.ensureVariables(ctx, want); err != nil {
 		return err
 	}
@@ -331,8 +344,8 @@ func missingFileMessage(volume string, cause error) string {
 		"or run `mica host restore` if the storage is gone", volume)
 }
 
-// asBootFailure converts a permanent error in reading a volume's source snapshot to a boot.Failure. It returns other
-// errors unchanged.
+// asBootFailure converts a permanent error in reading a volume's source snapshot to a boot.Failure, which ends the
+// attempts to start the guest and is shown to the user. It returns other errors unchanged.
 func (s *snapshots) asBootFailure(want *agentpb.Volume, err error) error {
 	var damaged *repository.DamagedError
 	switch {

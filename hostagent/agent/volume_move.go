@@ -14,12 +14,14 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// When a volume is attached to an instance on another host, its file is copied there in full. Assignments drive four
-// steps. First, the source host allows the copy (Volume.To). Second, the destination host copies the file
-// (Volume.From), and reports when the copy is on disk. Third, the servers assign the volume to the destination host.
-// Fourth, the source host deletes its file. A host or server that crashes repeats its step.
+// When a volume is attached to an instance on another host, its file is copied there in full. The servers drive four
+// steps through the volume's assignment, the desired state that they send to each host. First, the source host allows
+// the copy (Volume.To). Second, the destination host copies the file (Volume.From), and reports when the copy is on
+// disk. Third, the servers assign the volume to the destination host. Fourth, the source host deletes its file. A host
+// or server that crashes repeats its step.
 
 // receiveVolume copies a volume's file to this host in the background, without a time limit, and reports its arrival.
+// It returns the delay until it must be called again, or zero.
 func (a *Agent) receiveVolume(ctx context.Context, want *agentpb.Volume) (time.Duration, error) {
 	from := want.From
 	if a.cfg.Images == nil { // a simulated volume has no content
@@ -27,7 +29,8 @@ func (a *Agent) receiveVolume(ctx context.Context, want *agentpb.Volume) (time.D
 		return 0, nil
 	}
 
-	// An old file of this volume may be needed as a replica, and the copy would overwrite it.
+	// This host may have an old file of the volume that is to be kept as a copy for failover. Rename that file first,
+	// so that it is not overwritten.
 	if err := a.snapshots.held.holdIfAssigned(want.Id); err != nil {
 		return 0, err
 	}
@@ -44,12 +47,12 @@ func (a *Agent) receiveVolume(ctx context.Context, want *agentpb.Volume) (time.D
 		return 0, errors.New("this host does not accept volumes from other hosts")
 	}
 
-	// Stop waiting after a second; the copy continues, and wakes the loop when it succeeds.
+	// Stop waiting after a second. The copy continues, and has the volume reconciled again when it succeeds.
 	ctx, cancel := context.WithTimeout(ctx, time.Second)
 	defer cancel()
 	copied := a.fetches.wait(ctx, fmt.Sprintf("%s/%d", want.Id, from.Move), func(ctx context.Context, _ string) error {
 		err := a.copyVolumeFiles(ctx, want)
-		if err == nil { // waking the loop after a failure would defeat its backoff
+		if err == nil { // doing this after a failure too would retry at once, without a backoff
 			a.volumeLoop.Hint(want.Id)
 			return nil
 		}
@@ -67,8 +70,9 @@ func (a *Agent) receiveVolume(ctx context.Context, want *agentpb.Volume) (time.D
 	return 0, nil
 }
 
-// copyVolumeFiles copies a volume's image, then its companion files (UEFI variables and TPM state, for example), and
-// then the volume itself. The volume is last, so its arrival means that everything has been copied.
+// copyVolumeFiles copies the image that a volume was created from, then the volume's companion files (the state of the
+// guest's firmware and TPM chip, for example), and then the volume itself. The volume is last, so its arrival means
+// that everything has been copied.
 func (a *Agent) copyVolumeFiles(ctx context.Context, want *agentpb.Volume) error {
 	if want.ImageDigest != "" {
 		if err := (localVolumes{a}).Image(ctx, want.Id); err != nil {
@@ -92,8 +96,8 @@ func (a *Agent) copyVolumeFiles(ctx context.Context, want *agentpb.Volume) error
 	return a.copyVolumeFile(ctx, want, from)
 }
 
-// copyVolumeFile copies a volume's file from another host. If the file is an overlay of an image, this host must
-// already have the image.
+// copyVolumeFile copies a volume's file from another host. If the file holds only the changes to an image, this host
+// must already have that image.
 func (a *Agent) copyVolumeFile(ctx context.Context, want *agentpb.Volume, from *agentpb.VolumeFrom) error {
 	receive := a.cfg.Images.Receive
 	if want.Encrypted {
@@ -112,11 +116,11 @@ func (a *Agent) copyVolumeFile(ctx context.Context, want *agentpb.Volume, from *
 	return err
 }
 
-// volumeFiles implements migrate.Files. It lets another host read a volume's files only if the assignment names that
-// host.
+// volumeFiles opens this host's volume files for other hosts that copy them. It implements migrate.Files.
 type volumeFiles struct{ a *Agent }
 
-// Open implements migrate.Files.
+// Open opens a volume's file, or its companion file of the given name, for the given host to copy. It fails unless the
+// servers have named that host as the destination. It returns nil, nil if the companion file does not exist.
 func (v volumeFiles) Open(volume, companion, host string) (*os.File, error) {
 	want := v.a.assignments.Volume(volume)
 	switch {

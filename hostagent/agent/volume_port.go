@@ -15,7 +15,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// bootVolumes returns the implementation of boot.Volumes for this host.
+// bootVolumes returns the object through which the code that starts guests gets their disks: simulated or real ones.
 func (a *Agent) bootVolumes() boot.Volumes {
 	if a.cfg.Images == nil {
 		return simVolumes{a, a.volumeDir()}
@@ -23,29 +23,30 @@ func (a *Agent) bootVolumes() boot.Volumes {
 	return localVolumes{a}
 }
 
-// localVolumes provides the volumes in this host's image store: qcow2 files, or images in Ceph.
+// localVolumes implements boot.Volumes for real guests. A volume is a file in QEMU's qcow2 format, or a block device in
+// Ceph, a storage cluster that all hosts share.
 type localVolumes struct{ a *Agent }
 
-// Image implements boot.Volumes. An image that is not on this host is fetched, and is verified against the digest that
-// names it.
+// Image makes sure that this host has the image or the snapshot from which a volume is created, and returns
+// boot.ErrNotYet while that is being fetched.
 func (v localVolumes) Image(ctx context.Context, volume string) error {
 	want := v.a.assignments.Volume(volume)
 	if want == nil {
-		return boot.ErrNotYet // the volume's assignment arrives with the boot's assignment, or right after it
+		return boot.ErrNotYet // the servers send the volume's description with the guest's, or right after it
 	}
 
 	if v.a.awaitsTakeOver(volume) {
 		return boot.ErrNotYet
 	}
 	if want.Exists && want.From == nil && want.Snapshot == "" && v.a.cfg.Images.InCeph(volume) {
-		return nil // the volume's image is already in the Ceph pool
+		return nil // the volume already exists in Ceph, and needs nothing on this host
 	}
 	v.a.templates.clone(want)
 	return v.fetchSource(ctx, want)
 }
 
-// fetchSource fetches the image or the snapshot from which a volume is created. It first gives QEMU's group read access
-// to the images.
+// fetchSource fetches the image or the snapshot from which a volume is created. It first gives the Unix group that QEMU
+// runs as read access to the images.
 func (v localVolumes) fetchSource(ctx context.Context, want *agentpb.Volume) error {
 	if h, ok := v.a.cfg.Hypervisor.(hypervisor.GroupProvider); ok {
 		gid, err := h.Group(ctx)
@@ -58,12 +59,12 @@ func (v localVolumes) fetchSource(ctx context.Context, want *agentpb.Volume) err
 	}
 
 	if want.Snapshot != "" && (want.From != nil || want.To != "") {
-		return boot.ErrNotYet // wait until the servers assign the volume to this host
+		return boot.ErrNotYet // the volume is moving between hosts; wait until the servers assign it to this host
 	}
 	if beginsAsSnapshot(want) {
 		return v.a.snapshots.createFromSnapshot(ctx, want)
 	}
-	if want.ImageDigest == "" { // the volume starts empty, or is copied with its migrating guest
+	if want.ImageDigest == "" { // the volume starts empty, or its content arrives with a guest that migrates here
 		return nil
 	}
 
@@ -92,20 +93,20 @@ func (v localVolumes) downloadImage(ctx context.Context, digest string) error {
 	return err
 }
 
-// Volume implements boot.Volumes. It creates the volume's file if necessary, and returns boot.ErrNotYet while the file
-// is being moved, restored or read by a snapshot.
+// Volume returns the description that QEMU needs to open a volume. It creates the volume's file if necessary, and
+// returns boot.ErrNotYet while the file is being moved, restored or read by a snapshot.
 func (v localVolumes) Volume(ctx context.Context, volume string) (hypervisor.Disk, error) {
 	none := hypervisor.Disk{}
 	want := v.a.assignments.Volume(volume)
 	switch {
 	case want == nil:
-		return none, boot.ErrNotYet // the volume's assignment arrives with the boot's assignment, or right after it
+		return none, boot.ErrNotYet // the servers send the volume's description with the guest's, or right after it
 	case want.Deleted:
 		return none, &boot.Failure{Code: "Server.InternalError", Message: fmt.Sprintf("volume %s no longer exists", volume)}
 	}
 
 	if want.From != nil || want.To != "" || want.Renames != "" || v.a.awaitsTakeOver(volume) {
-		return none, boot.ErrNotYet // wait until the servers assign the volume to this host
+		return none, boot.ErrNotYet // the file is moving to another host or another volume; wait until that is over
 	}
 	if want.Exists && !want.Incoming {
 		if _, err := v.a.describeVolume(ctx, want); errors.Is(err, imagestore.ErrNotFound) {
@@ -128,7 +129,7 @@ func (v localVolumes) Volume(ctx context.Context, volume string) (hypervisor.Dis
 	return disk, err
 }
 
-// ensureDisk creates a volume unless it exists, grows it to its assigned size, and returns the description that QEMU
+// ensureDisk creates a volume unless it exists, grows it to the size in want, and returns the description that QEMU
 // needs to open it.
 func (v localVolumes) ensureDisk(ctx context.Context, want *agentpb.Volume) (hypervisor.Disk, error) {
 	none := hypervisor.Disk{}
@@ -137,8 +138,8 @@ func (v localVolumes) ensureDisk(ctx context.Context, want *agentpb.Volume) (hyp
 		return none, err
 	}
 
-	// A starting guest has fetched only the image of its root volume, so fetch the images of other volumes here. A
-	// volume that already exists in Ceph needs no image.
+	// A guest's start calls Image only for the root volume, so fetch the images of other volumes here. A volume that
+	// already exists in Ceph needs no image.
 	needsImage := want.ImageDigest != "" && (!want.Exists || !v.a.cfg.Images.InCeph(want.Id))
 	if _, err := v.a.cfg.Images.Get(want.ImageDigest); err != nil && needsImage {
 		if err := v.fetchSource(ctx, want); err != nil {
@@ -172,7 +173,8 @@ func (v localVolumes) ensureDisk(ctx context.Context, want *agentpb.Volume) (hyp
 		return none, err
 	}
 
-	// Tell QEMU how to reach the disk, and where to read the blocks that an overlay file lacks.
+	// Tell QEMU how to reach the disk. If the file holds only the changes to an image or a snapshot, Backing says where
+	// to read the other blocks.
 	disk := hypervisor.Disk{Path: have.Path, Format: string(have.Format()), Passphrase: hypervisor.Passphrase(spec.Passphrase)}
 	switch {
 	case have.Ceph != nil:
@@ -189,6 +191,7 @@ func (v localVolumes) ensureDisk(ctx context.Context, want *agentpb.Volume) (hyp
 	return disk, err
 }
 
+// specOf converts the servers' description of a volume to the storage driver's.
 func specOf(want *agentpb.Volume) imagestore.Spec {
 	return imagestore.Spec{ID: want.GetId(), SizeGiB: int(want.GetSizeGib()), Image: want.GetImageDigest(), Snapshot: want.GetSnapshot(), Encrypted: want.GetEncrypted()}
 }
@@ -208,13 +211,13 @@ func (a *Agent) describeVolume(ctx context.Context, want *agentpb.Volume) (image
 	return a.cfg.Images.Driver(want.GetId()).Describe(ctx, specOf(want))
 }
 
-// Shape implements boot.Volumes.
+// Shape returns the size and the I/O limits that a volume should have.
 func (v localVolumes) Shape(volume string) hypervisor.Shape { return v.a.shape(volume) }
 
-// Shape implements boot.Volumes.
+// Shape returns the size and the I/O limits that a volume should have.
 func (v simVolumes) Shape(volume string) hypervisor.Shape { return v.a.shape(volume) }
 
-// shape returns a volume's assigned size and I/O limits.
+// sizeAndLimits returns the size and the I/O limits that the servers have set for a volume.
 func (a *Agent) shape(volume string) hypervisor.Shape {
 	v := a.assignments.Volume(volume)
 	return hypervisor.Shape{SizeGiB: int(v.GetSizeGib()), IOPS: int(v.GetIops()), ThroughputMiB: int(v.GetThroughputMib())}
@@ -239,10 +242,10 @@ func (a *Agent) reportVolume(want *agentpb.Volume, impaired string) {
 	a.reports.setVolume(s)
 }
 
-// stalledMessage is reported for a guest that QEMU has paused after a disk I/O error, and for its volumes.
+// diskStallMessage is reported for a guest that QEMU has paused after a disk I/O error, and for its volumes.
 const stalledMessage = "the host's storage is full or failing: the guest is paused and resumes when the storage is writable again"
 
-// stallReason returns stalledMessage if an instance's guest is paused by a disk I/O error, and otherwise "".
+// stallReason returns diskStallMessage if an instance's guest is paused by a disk I/O error, and otherwise "".
 func (a *Agent) stallReason(instance string) string {
 	if a.executor.Stalled(instance) {
 		return stalledMessage
@@ -260,11 +263,12 @@ func (a *Agent) reportVolumes(b *agentpb.Boot) {
 	}
 }
 
-// Drop implements boot.Volumes.
+// Drop deletes this host's file of a volume that now belongs to another host.
 func (v localVolumes) Drop(_ context.Context, volume string) error { return v.a.dropCopy(volume) }
 
-// Abandon implements boot.Volumes. It deletes a new volume's file that no guest has written to. On shared storage the
-// file is kept, because the next host uses it and may already have opened it.
+// Abandon deletes the file of a new volume whose guest failed to start here, unless the file contains data. On shared
+// storage the file is kept, because the host that tries the start next uses the same file and may already have opened
+// it.
 func (v localVolumes) Abandon(volume string) error {
 	want := v.a.assignments.Volume(volume)
 	if want == nil || want.Exists || want.Incoming || v.a.storage() != "" {
@@ -272,7 +276,7 @@ func (v localVolumes) Abandon(volume string) error {
 	}
 
 	if b := v.a.assignments.Boot(want.InstanceId); ids.Valid(ids.Template, b.GetMemory()) && b.RootVolume == volume {
-		return v.a.deleteVolumeFile(volume) // the file is only a copy of a fast launch template
+		return v.a.deleteVolumeFile(volume) // the file is only a copy of a pre-booted guest's disk, made for a fast launch
 	}
 	gone, err := v.a.cfg.Images.DeleteEmpty(volume)
 	if err == nil && !gone {
@@ -281,7 +285,8 @@ func (v localVolumes) Abandon(volume string) error {
 	return err
 }
 
-// dropCopy removes this host's file of a volume that belongs to another host.
+// deleteStaleCopy removes this host's file of a volume that belongs to another host. It does nothing if the volume, or
+// another volume that is about to take over the file, belongs here.
 func (a *Agent) dropCopy(volume string) error {
 	if have := a.assignments.Volume(volume); (have != nil && !have.Incoming) || a.awaitsTakeOver(volume) {
 		return nil
@@ -292,13 +297,13 @@ func (a *Agent) dropCopy(volume string) error {
 // simVolumes implements boot.Volumes for simulated guests. A volume is an empty file.
 type simVolumes struct {
 	a   *Agent
-	dir string
+	dir string // the folder with the volumes' firmware settings (UEFI variables)
 }
 
-// Drop implements boot.Volumes.
+// Drop deletes this host's file of a volume that now belongs to another host.
 func (v simVolumes) Drop(_ context.Context, volume string) error { return v.a.dropCopy(volume) }
 
-// Abandon implements boot.Volumes.
+// Abandon deletes the file of a new volume whose guest failed to start here, unless the storage is shared.
 func (v simVolumes) Abandon(volume string) error {
 	if want := v.a.assignments.Volume(volume); want == nil || want.Exists || want.Incoming || v.a.storage() != "" {
 		return nil
@@ -306,10 +311,10 @@ func (v simVolumes) Abandon(volume string) error {
 	return v.a.deleteVolumeFile(volume)
 }
 
-// Image implements boot.Volumes.
+// Image does nothing, because a simulated volume needs no image.
 func (v simVolumes) Image(context.Context, string) error { return nil }
 
-// Volume implements boot.Volumes.
+// Volume creates a volume's empty file if necessary. It returns boot.ErrNotYet while the volume moves between hosts.
 func (v simVolumes) Volume(_ context.Context, volume string) (hypervisor.Disk, error) {
 	if want := v.a.assignments.Volume(volume); want.GetFrom() != nil || want.GetTo() != "" {
 		return hypervisor.Disk{}, boot.ErrNotYet

@@ -14,8 +14,9 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// restoresBegunBy returns the volumes that an update newly asks this host to restore from a snapshot. Any existing file
-// of such a volume is stale, for example left by a failed migration, and must not be mistaken for the restored volume.
+// restoresBegunBy returns the volumes that an update from the servers newly asks this host to restore from a snapshot.
+// Any existing file of such a volume is stale, for example left by a failed migration, and must not be mistaken for the
+// restored volume.
 func (a *Agent) restoresBegunBy(update *agentpb.Update) (volumes []string) {
 	for _, item := range update.Put {
 		v := item.GetVolume()
@@ -30,9 +31,9 @@ func (a *Agent) restoresBegunBy(update *agentpb.Update) (volumes []string) {
 	return volumes
 }
 
-// restoreFirmware copies the UEFI variables and TPM state from a snapshot to a volume that is being restored. A
-// replacement root volume gets only the variables. They are written before the volume's disk exists, so they never
-// overwrite what a guest has written.
+// restoreFirmware copies the guest's firmware settings (UEFI variables) and the state of its TPM security chip from a
+// snapshot to a volume that is being restored. A volume that replaces an instance's root volume gets only the UEFI
+// variables. Nothing is copied once the volume's file exists, so a guest's own changes are never overwritten.
 func (s *snapshots) restoreFirmware(ctx context.Context, want *agentpb.Volume) error {
 	if (!want.Restored && !want.SnapshotVariables) || want.Exists {
 		return nil
@@ -55,7 +56,7 @@ func (s *snapshots) restoreFirmware(ctx context.Context, want *agentpb.Volume) e
 	return s.asBootFailure(want, err)
 }
 
-// filesOf returns the extra files, such as UEFI variables, that are stored in a volume's source snapshot.
+// extraFilesOf returns the extra files, such as UEFI variables, that are stored in a volume's source snapshot.
 func (s *snapshots) filesOf(ctx context.Context, want *agentpb.Volume) (files map[string][]byte, err error) {
 	err = s.readLine(ctx, want, func(line *repository.Lineage) error {
 		files, err = line.Files(ctx, want.Snapshot)
@@ -64,8 +65,8 @@ func (s *snapshots) filesOf(ctx context.Context, want *agentpb.Volume) (files ma
 	return files, err
 }
 
-// mustFinishLoading reports whether a restored volume or a CD has an incomplete file, for example because its guest
-// ended while it was loading. No guest can use the volume until the rest has been fetched.
+// mustFinishLoading reports whether a restored volume or a CD has a file that is only partly filled from its snapshot,
+// for example because its guest ended early. No guest can use the volume until the rest has been fetched.
 func (a *Agent) mustFinishLoading(want *agentpb.Volume) bool {
 	if !want.Fetch && !want.Cd {
 		return false
@@ -74,10 +75,11 @@ func (a *Agent) mustFinishLoading(want *agentpb.Volume) bool {
 	return err == nil && have.Source != ""
 }
 
-// restoresAtOnce is how many restored volumes a host fetches at the same time, not counting those that guests load.
+// maxConcurrentRestores is how many volumes fetchRestored copies at the same time.
 const restoresAtOnce = 2
 
-// fetchRestored copies all data of a restored volume that has no guest, in the background, and reports the result.
+// fetchRestored copies all data of a restored volume that has no guest, in the background, and reports the result. It
+// returns the delay until it must be called again, or zero.
 func (a *Agent) fetchRestored(ctx context.Context, want *agentpb.Volume) (time.Duration, error) {
 	if a.mustFinishLoading(want) {
 		a.loader.loop.Hint(want.Id)
@@ -106,8 +108,9 @@ func (a *Agent) fetchRestored(ctx context.Context, want *agentpb.Volume) (time.D
 }
 
 // prepareRestore prepares this host for the restore of a cloud from a backup. It renames the existing files of the
-// volumes that will be restored, and replies with their IDs. It also discards the records of the old cloud's ended
-// boots, whose epochs (boot numbers) may be higher than those in the restored state.
+// volumes that will be restored, and replies with the IDs of those volumes. It also makes the host forget the guests
+// that have ended here. The restored servers may reuse the numbers (epochs) of an instance's later runs, and the host
+// would reject those as outdated.
 func (a *Agent) prepareRestore(ctx context.Context, c *agentpb.SetAside) ([]byte, error) {
 	if a.cfg.Images == nil {
 		return nil, errNoRepository

@@ -19,6 +19,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
+// volumeKeys returns the IDs of the volumes that the servers have assigned to this host.
 func (a *Agent) volumeKeys() iter.Seq[string] {
 	return func(yield func(string) bool) {
 		var ids []string
@@ -31,7 +32,9 @@ func (a *Agent) volumeKeys() iter.Seq[string] {
 	}
 }
 
-// reconcileVolume makes a volume's file match its assignment: it deletes, receives, restores, grows or moves the file.
+// reconcileVolume makes a volume's file match its assignment, the desired state that the servers sent: it deletes,
+// receives, restores, grows or moves the file. It returns the delay until it must be called again, or zero.
+//
 // Files without an assignment are kept, because only an explicit instruction destroys data. An ordinary new volume is
 // created by the guest's start, not here.
 func (a *Agent) reconcileVolume(ctx context.Context, id string) (time.Duration, error) {
@@ -156,7 +159,7 @@ func (a *Agent) grow(ctx context.Context, want *agentpb.Volume) error {
 	return nil
 }
 
-// usesVolume reports whether a volume is assigned to a boot.
+// usesVolume reports whether a volume is one of the disks of the guest that b describes.
 func usesVolume(b *agentpb.Boot, volume string) bool {
 	return slices.Contains(assigned.VolumesOf(b), volume)
 }
@@ -165,8 +168,8 @@ func usesVolume(b *agentpb.Boot, volume string) bool {
 // that was restored from an older backup learns that the instance was terminated.
 const diskDeletedFile = "disk-deleted"
 
-// noteDiskDeleted writes the marker diskDeletedFile. It does nothing if the instance's folder is gone, because the
-// marker is needed only together with the boot's record in that folder.
+// noteDiskDeleted writes the marker diskDeletedFile. It does nothing if the instance's folder is gone, because the host
+// then reports nothing about the instance anyway.
 func (a *Agent) noteDiskDeleted(instance string) error {
 	if instance == "" {
 		return nil
@@ -186,6 +189,7 @@ func (a *Agent) noteDiskDeleted(instance string) error {
 	return err
 }
 
+// diskDeleted reports whether an instance has the marker diskDeletedFile.
 func (a *Agent) diskDeleted(instance string) bool {
 	if a.cfg.Disk != nil {
 		_, ok := a.cfg.Disk.Read(simdisk.Deleted + instance)
@@ -195,11 +199,12 @@ func (a *Agent) diskDeleted(instance string) bool {
 	return err == nil
 }
 
-// destroyVolume deletes a volume wherever it is stored, including Ceph. Call it only when the servers have asked for
-// the deletion, because a volume in Ceph is shared by all hosts.
+// destroyVolume deletes a volume wherever it is stored, including the Ceph storage cluster. Call it only when the
+// servers have asked for the deletion, because all hosts share the single copy of a volume in Ceph.
 func (a *Agent) destroyVolume(ctx context.Context, id string) error {
-	// An assignment without a label asks only for the deletion of a leftover local copy, and must not delete the volume
-	// in Ceph. Servers that were restored from a backup may remember such a copy from before the switch to Ceph.
+	// The servers send a volume's metadata (its Label) only to the host that has the real volume. Without it, they ask
+	// only for the deletion of an old local copy, so the volume in Ceph must stay. Servers that were restored from a
+	// backup may remember such a copy from before the switch to Ceph.
 	if a.inManagedCeph() && a.assignments.Volume(id).GetLabel() == nil {
 		return nil
 	}
@@ -210,8 +215,8 @@ func (a *Agent) destroyVolume(ctx context.Context, id string) error {
 	return a.deleteVolumeFile(id)
 }
 
-// deleteVolumeFile removes this host's file of a volume, or renames it if it is to become a replica. A missing file is
-// not an error.
+// deleteVolumeFile removes this host's file of a volume, or renames the file if it is to be kept as a copy for
+// failover. A missing file is not an error.
 func (a *Agent) deleteVolumeFile(id string) error {
 	if a.cfg.Images == nil {
 		if err := a.cfg.Disk.Remove(simdisk.Volumes + id); err != nil {
@@ -228,7 +233,8 @@ func (a *Agent) deleteVolumeFile(id string) error {
 	if err := a.snapshots.held.holdIfAssigned(id); err != nil {
 		return err
 	}
-	// The volume has just returned to this host and taken over this file.
+	// Keep the file if it is the current one: after a failover, this volume has just taken over another volume's old
+	// file.
 	if want := a.assignments.Volume(id); want.GetRenames() != "" && !want.Deleted {
 		return nil
 	}
@@ -240,4 +246,5 @@ func (a *Agent) deleteVolumeFile(id string) error {
 	return err
 }
 
+// volumeDir returns the folder in which a simulated host keeps the firmware settings (UEFI variables) of its volumes.
 func (a *Agent) volumeDir() string { return filepath.Join(a.cfg.DataDir, "volumes") }

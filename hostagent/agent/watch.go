@@ -18,8 +18,8 @@ import (
 const (
 	watchLifetime     = 30 * time.Second // how long a watch lasts if the server does not end it
 	watchTimeout      = 10 * time.Second // the timeout for starting or ending a watch
-	maxWatches        = 16
-	maxWatchAddresses = 16 // the most sources, and the most destinations, of a watch
+	maxWatches        = 16               // the most watches that can be active on a host at a time
+	maxWatchAddresses = 16               // the most source addresses, and the most destination addresses, that a watch can match
 )
 
 // watches holds a host's active watches, by the names that the server gave them. A watch observes what happens on this
@@ -29,13 +29,14 @@ type watches struct {
 	byName map[string]*activeWatch
 }
 
-// activeWatch is an entry in watches. Watching is nil while the watch is being created.
+// activeWatch is an entry in watches. ProbeWatch is nil while the watch is being created.
 type activeWatch struct {
 	hostnet.ProbeWatch
 	stopExpiry []func() bool // functions that cancel the watch's expiry
 }
 
-// begin starts a watch. The watch ends at the latest with the session that requested it.
+// begin starts a watch. The watch expires after watchLifetime, or when ctx, the connection to the requesting server,
+// ends.
 func (w *watches) begin(ctx context.Context, net network, in *agentpb.Watch) error {
 	of, err := parseWatch(in)
 	if err != nil {
@@ -142,6 +143,7 @@ func parseWatch(in *agentpb.Watch) (w probe.Watch, err error) {
 	return w, errors.Join(checkProbeProtocol(in.Protocol), checkProbePort(in.Port))
 }
 
+// watchResult converts what a watch saw to its protobuf message.
 func watchResult(r probe.WatchResult) *agentpb.WatchResult {
 	out := &agentpb.WatchResult{
 		Arrived: r.Arrived, Passed: r.Passed, Delivered: r.Delivered, Translated: formatEndpoint(r.Translated), Left: r.Left, Moved: countersToProto(r.Moved),

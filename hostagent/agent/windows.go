@@ -12,8 +12,9 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// windowsFeatures returns the host feature for Windows guests, unless KVM lacks one of the Hyper-V enlightenments that
-// they get. Enlightenments are paravirtual interfaces with which Windows runs efficiently in a VM.
+// windowsFeatures returns ["windows"], which tells the servers that this host can run Windows guests. It returns nil if
+// KVM lacks one of the interfaces of Microsoft's hypervisor Hyper-V that Mica offers Windows to make it run
+// efficiently.
 func windowsFeatures(a hypervisor.Accel) []string {
 	if a == hypervisor.KVM {
 		if missing, err := accel.MissingHyperV(); err == nil && len(missing) > 0 {
@@ -25,16 +26,16 @@ func windowsFeatures(a hypervisor.Accel) []string {
 
 // passwordCache remembers the password that was last found on each Windows guest's console, so that an unchanged log is
 // not read again.
-type passwordCache struct{ seen sync.Map } // seenPassword by instance
+type passwordCache struct{ seen sync.Map } // a cachedPassword, by instance ID
 
+// cachedPassword is the result of searching one console log for a password.
 type seenPassword struct {
 	changed time.Time // the log's modification time
-	data    string
+	data    string    // the encrypted password, or ""
 }
 
 // password returns the encrypted administrator password that a Windows guest last printed on its console, or "". b may
-// be nil. It is called for every status report, including the report of the guest's end, after which the servers keep
-// the password.
+// be nil. The password is included in every status report, so that the servers still have it after the guest has ended.
 func (a *Agent) password(b *agentpb.Boot) string {
 	if b.GetPlatform() != boot.PlatformWindows {
 		return ""
@@ -60,6 +61,7 @@ func (a *Agent) password(b *agentpb.Boot) string {
 	return data
 }
 
+// readPassword searches an instance's real or simulated console log for the encrypted password.
 func (a *Agent) readPassword(instance string) (string, error) {
 	if a.cfg.Disk == nil {
 		return console.LoggedPassword(a.executor.ConsoleLog(instance))

@@ -7,8 +7,9 @@ import (
 	"github.com/micacloud/mica/internal/crypto/pki"
 )
 
-// Detach creates the Link of a host that ran in the same process as a server, and must now reach the other servers at
-// the given addresses. It returns nil if dir has no certificate.
+// Detach creates the Link (the stored cluster membership) of a host whose machine is no longer a server. Until now the
+// host used the server in its own process, and from now on it connects to the servers at the given addresses. Detach
+// returns nil if dir has no certificate.
 func Detach(dir string, addresses []string, log *slog.Logger) (*Link, error) {
 	if u, err := Open(dir, log); err != nil {
 		return nil, err
@@ -27,7 +28,8 @@ func Detach(dir string, addresses []string, log *slog.Logger) (*Link, error) {
 	return Open(dir, log)
 }
 
-// Attach undoes Detach by deleting the saved list of servers. The host keeps its certificate.
+// Attach undoes Detach, for a host whose machine becomes a server again. It deletes the list of servers that is saved
+// in dir, and keeps the host's certificate.
 func Attach(dir string) error {
 	return os.RemoveAll((&Link{dir: dir}).file())
 }

@@ -11,14 +11,14 @@ import (
 // hintFile contains an address that the operator has supplied for a server that moved while this host was disconnected.
 const hintFile = "server-hint"
 
-// Hint adds an address to the servers that a host tries, until a server includes that address in its list. dir is the
-// folder of the host's Link. Hint may be called while the host's agent runs. The server at that address must still
-// prove its identity.
+// Hint saves an extra server address for a host to try, until that address appears in the list of servers that the host
+// receives from the cluster. dir is the folder with the host's certificate. Hint may be called while the host's agent
+// runs. The server at that address must still prove its identity.
 func Hint(dir, address string) error {
 	return atomicfile.Write(filepath.Join(dir, hintFile), []byte(address), 0o600)
 }
 
-// Hinted returns the address that was passed to Hint. It returns "" if there is none, or once a server has listed it.
+// Hinted returns the address that was passed to Hint. It returns "" if there is none, or if dropHint has removed it.
 func Hinted(dir string) string {
 	address, _ := os.ReadFile(filepath.Join(dir, hintFile)) // the file usually does not exist
 	return string(address)

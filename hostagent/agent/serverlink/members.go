@@ -16,19 +16,22 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// ErrRemoved means that the other end of a connection is a member that was removed from the cluster.
+// ErrRemoved means that the other end of a connection is a member (a server or a host) that was removed from the
+// cluster.
 var ErrRemoved = errors.New("was removed from the cluster")
 
-// forgetFile is a marker file. It makes this host accept any server that has a certificate from the cluster's CA.
+// forgetFile is a marker file that ForgetMembers writes. When Accept finds it, the host forgets which servers it
+// rejects.
 const forgetFile = "forget-members"
 
-// Forget makes a host discard the server keys and the removed members that it remembers, so that it accepts a server
-// that it would otherwise reject. dir is the folder of the host's Link. Forget may be called while the host's agent
+// ForgetMembers makes a host discard the server keys and the removed members that it remembers, so that it accepts a server
+// that it would otherwise reject. dir is the folder of the host's Link. ForgetMembers may be called while the host's agent
 // runs.
 func Forget(dir string) error { return atomicfile.Write(filepath.Join(dir, forgetFile), nil, 0o600) }
 
-// Accept rejects the certificate of a member that this host knows to be removed, and of a known server that presents an
-// unexpected key. It accepts unknown servers, because they may have joined while this host was disconnected.
+// Accept checks the identity in a server's certificate during a TLS handshake. It returns an error for a server that
+// this host knows to be removed, and for a known server that presents an unexpected key. It accepts unknown servers,
+// because they may have joined while this host was disconnected.
 func (u *Link) Accept(who pki.Identity) error {
 	u.mu.Lock()
 	defer u.mu.Unlock()
@@ -46,8 +49,8 @@ func (u *Link) Accept(who pki.Identity) error {
 	return nil
 }
 
-// UpdateServers saves the current servers and the removed members, as a server has sent them, and follows a rotation of
-// the cluster's CA.
+// UpdateServers saves the current servers and the removed members, as a server has sent them. If the cluster is
+// replacing its CA (a rotation), UpdateServers also makes this host switch to the new CA.
 func (u *Link) UpdateServers(in *agentpb.Servers) {
 	if len(in.Servers) == 0 {
 		return
@@ -84,8 +87,8 @@ func (u *Link) UpdateServers(in *agentpb.Servers) {
 	u.followCAs(in.Authorities)
 }
 
-// followCAs makes this host trust the same CAs as the cluster. With one CA, the host drops any other. With several, a
-// rotation is in progress, and the host needs a certificate from the last CA.
+// followCAs makes this host trust the same CAs as the cluster, given their digests. With one CA, the host drops any
+// other. With several, a rotation is in progress, and the host needs a certificate from the last CA in the list.
 func (u *Link) followCAs(authorities []string) {
 	switch len(authorities) {
 	case 0:
@@ -101,8 +104,7 @@ func (u *Link) followCAs(authorities []string) {
 	}
 }
 
-// adoptNewCAs runs until ctx ends. Whenever the cluster has a new CA, it gets a certificate from that CA and confirms
-// that to the servers.
+// adoptNewCAs calls adoptOnce for each new CA of the cluster, and retries after a failure, until ctx ends.
 func (u *Link) adoptNewCAs(ctx context.Context) {
 	var next, confirmed string
 	for {
@@ -125,6 +127,8 @@ func (u *Link) adoptNewCAs(ctx context.Context) {
 	}
 }
 
+// adoptOnce gets a certificate from the CA with the digest next, unless this host already has one, and tells the
+// servers that the host is ready for that CA.
 func (u *Link) adoptOnce(ctx context.Context, next string) error {
 	if !u.member.Adopted(next) {
 		err := u.member.Adopt(func(request []byte) (leaf, authority []byte, err error) {

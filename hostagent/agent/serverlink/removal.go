@@ -28,8 +28,8 @@ func (u *Link) RemovalAdvice(err error) string {
 }
 
 // meansRemoved reports whether an error means that this host was removed. A server says so either with an error code,
-// or by rejecting the host's certificate. The rejection of an expired certificate counts only if a server has also
-// refused to renew it.
+// or by rejecting the host's certificate. An expired certificate is rejected in any case, so its rejection counts only
+// if a server has also refused to renew it.
 func (u *Link) meansRemoved(err error) bool {
 	for _, e := range flattenErrors(err) {
 		if status.Code(e) == codes.PermissionDenied && agentpb.HasCode(e, agentpb.CodeHostRemoved) {

@@ -36,9 +36,9 @@ import (
 // Link is a host's membership in a cluster: its certificate and the list of servers. Both are stored in a folder.
 type Link struct {
 	dir           string
-	member        *pki.Member
+	member        *pki.Member // the host's certificate and key
 	log           *slog.Logger
-	client        *http.Client
+	client        *http.Client // makes HTTPS requests to the servers with that certificate
 	renewalClient *http.Client // used when the certificate has expired; the servers then allow only its renewal
 
 	mu          sync.Mutex
@@ -53,10 +53,11 @@ type Link struct {
 // clusterInfo is what the host knows about the cluster. It is saved in cluster.json.
 type clusterInfo struct {
 	Addresses []string // the servers' addresses, in the order of their IDs
-	Settings  json.RawMessage
-	Keys      map[string][]string `json:",omitempty"` // the expected keys of each server, by its ID
-	Removed   []string            `json:",omitempty"` // the IDs of removed servers and hosts
-	Former    []string            `json:",omitempty"` // the digests of the cluster's former CAs
+	// Settings are the cloud's settings, as a server sent them when the host joined.
+	Settings json.RawMessage
+	Keys     map[string][]string `json:",omitempty"` // the public keys that each server may present, by its ID
+	Removed  []string            `json:",omitempty"` // the IDs of removed servers and hosts
+	Former   []string            `json:",omitempty"` // the digests of the cluster's former CAs
 }
 
 // Open reads the Link that is stored in dir. It returns nil if the host has not joined a cluster yet.
@@ -82,8 +83,8 @@ func Open(dir string, log *slog.Logger) (*Link, error) {
 	return u, nil
 }
 
-// clientFor returns an HTTP client that authenticates with the host's certificate, and asks for the given TLS
-// application protocol.
+// clientFor returns an HTTP client that authenticates with the host's certificate. proto is the application protocol
+// (ALPN) that it names in the TLS handshake, by which a server selects the service.
 func (u *Link) clientFor(proto string) *http.Client {
 	return &http.Client{CheckRedirect: redirect.KeepHTTPS, Transport: &http.Transport{
 		DialTLSContext: func(ctx context.Context, _, address string) (net.Conn, error) {
@@ -123,6 +124,7 @@ func Join(ctx context.Context, dir string, addresses []string, token pki.Token, 
 	return Open(dir, log)
 }
 
+// file returns the path of the saved clusterInfo.
 func (u *Link) file() string { return filepath.Join(u.dir, "cluster.json") }
 
 func (u *Link) save() error {
@@ -139,10 +141,11 @@ func (u *Link) ID() string { return u.member.Identity().ID }
 // Member returns the host's certificate and key.
 func (u *Link) Member() *pki.Member { return u.member }
 
-// Digest returns the digest of the cluster's CA certificate.
+// CADigest returns the digest of the cluster's CA certificate.
 func (u *Link) Digest() string { return u.member.Digest() }
 
-// AddServers adds server addresses in memory. It is needed when none of the saved addresses works any more.
+// AddServers adds addresses to the list of servers, without saving the list. It is needed when none of the saved
+// addresses works any more.
 func (u *Link) AddServers(addresses []string) {
 	u.mu.Lock()
 	defer u.mu.Unlock()
@@ -168,7 +171,7 @@ func (u *Link) nextServer() string {
 // SourceAddress returns the local address that this machine uses to reach a server. Connecting a UDP socket only looks
 // up the route, so no packet is sent.
 func (u *Link) SourceAddress() (_ netip.Addr, err error) {
-	for range u.Servers() { // try each server, because an old or future address may have no route
+	for range u.Servers() { // try each server, because the list may contain addresses to which this machine has no route
 		var c net.Conn
 		if c, err = net.Dial("udp", u.nextServer()); err == nil {
 			return c.LocalAddr().(*net.UDPAddr).AddrPort().Addr().Unmap(), c.Close()
@@ -185,7 +188,7 @@ func dialTLS(ctx context.Context, host *pki.Member, address, proto string, accep
 // maxMessage is the largest gRPC message that is sent or received, in bytes.
 const maxMessage = 64 << 20
 
-// Servers returns the addresses of the servers that are known.
+// Servers returns the known addresses of the servers, including one that the operator has supplied with Hint.
 func (u *Link) Servers() []string {
 	u.mu.Lock()
 	defer u.mu.Unlock()
@@ -209,7 +212,8 @@ func DialAs(host *pki.Member, server string, accept func(pki.Identity) error) (*
 			return dialTLS(ctx, host, address, join.ProtoGRPC, accept)
 		}),
 		grpc.WithTransportCredentials(insecure.NewCredentials()), // the dialer above already provides TLS
-		// Keepalives detect a server that has stopped answering well before the host's lease expires.
+		// Keepalives detect a server that has stopped answering. That must happen well before the host's lease, its
+		// time-limited permission to run guests, expires.
 		grpc.WithKeepaliveParams(keepalive.ClientParameters{Time: 10 * time.Second, Timeout: 5 * time.Second}),
 		grpc.WithConnectParams(grpc.ConnectParams{Backoff: backoff.DefaultConfig, MinConnectTimeout: 3 * time.Second}),
 		grpc.WithStaticStreamWindowSize(agentpb.StreamWindow), grpc.WithStaticConnWindowSize(agentpb.ConnectionWindow),

@@ -17,29 +17,30 @@ type device interface {
 	unplugProgress() Parting
 }
 
-// Parting is the progress of a hot unplug, which needs the guest's cooperation. It is part of the boot record.
+// UnplugProgress is the progress of removing a device from a running guest, which needs the guest's cooperation. It is
+// part of the Record, the state that the host saves on disk for each run of an instance.
 type Parting struct {
-	// Leaving is when the guest was first asked to release the device, and Asked is when it was last asked. Once
-	// Leaving is set, the device is not plugged in again until the unplug completes. Stuck is when the unplug was
-	// reported as overdue. Cut is when a forced detach cut the device off without the guest's consent.
+	// Leaving is when the guest was first asked to release the device. Once it is set, the device is not plugged in
+	// again until the unplug completes.
 	Leaving time.Time `json:"leaving,omitzero"`
-	Asked   time.Time `json:"asked,omitzero"`
-	Stuck   time.Time `json:"stuck,omitzero"`
-	Cut     time.Time `json:"cut,omitzero"`
+	Asked   time.Time `json:"asked,omitzero"` // when the guest was last asked
+	Stuck   time.Time `json:"stuck,omitzero"` // when the unplug was reported as overdue
+	Cut     time.Time `json:"cut,omitzero"`   // when a forced detach disconnected the device without the guest's consent
 }
 
-// NIC is a guest's network interface, whose end on the host is a tap device. The boot record keeps the NIC until the
-// tap is deleted, which may be after the interface has left the assignment.
+// NIC is a guest's network interface. Its end on the host is a tap, a virtual network device through which QEMU
+// exchanges the guest's packets with the kernel. The saved Record lists the NIC until the tap is deleted, which may be
+// after the control plane has detached the interface.
 type NIC struct {
 	ID     string `json:"id"`
-	Tap    string `json:"tap"`
-	VPC    string `json:"vpc"`
-	Subnet string `json:"subnet"`
+	Tap    string `json:"tap"`    // the name of the tap device
+	VPC    string `json:"vpc"`    // the ID of the virtual network (VPC)
+	Subnet string `json:"subnet"` // the subnet's ID
 	MAC    string `json:"mac"`
 	// Local is set for an interface on a physical LAN instead of a VPC.
 	Local bool `json:"local,omitempty"`
-	// Queues is the number of queue pairs, and 0 means 1. The guest's device must match the tap, because the kernel
-	// refuses to open a multiqueue tap as single-queue, or the reverse.
+	// Queues is the number of pairs of send and receive queues, and 0 means 1. The guest's device must match the tap,
+	// because the kernel refuses to open a multiqueue tap as single-queue, or the reverse.
 	Queues int `json:"queues,omitempty"`
 
 	Parting
@@ -52,17 +53,18 @@ func (n NIC) id() string              { return n.ID }
 func (n NIC) key() string             { return n.MAC }
 func (n NIC) unplugProgress() Parting { return n.Parting }
 
-// forGuest converts the interface to the hypervisor's type.
+// forGuest returns the description of the interface that the hypervisor needs to give it to a guest.
 func (n NIC) forGuest() hypervisor.NIC {
 	return hypervisor.NIC{Tap: n.Tap, MAC: n.MAC, Queues: n.Queues}
 }
 
-// Disk is an attached volume other than the root volume. The boot record keeps the Disk as long as the guest may have
+// Disk is an attached volume other than the root volume. The saved Record lists the Disk as long as the guest may have
 // the volume's file open.
 type Disk struct {
 	ID     string `json:"id"`     // vol-...
 	Device string `json:"device"` // the device name in the EC2 API, such as /dev/sdf
-	// Hotplugged is copied from the assignment. It keeps the disk on the virtio bus, from which it can be unplugged.
+	// Hotplugged means that the volume was attached to a running or hibernated guest. Such a disk always uses virtio,
+	// the interface for virtual devices, because a disk on an emulated hardware bus cannot be unplugged.
 	Hotplugged bool `json:"hotplugged,omitempty"`
 	Parting
 }
@@ -71,24 +73,26 @@ func (d Disk) id() string              { return d.ID }
 func (d Disk) key() string             { return cmp.Or(cdDrives[d.Device], Serial(d.ID)) }
 func (d Disk) unplugProgress() Parting { return d.Parting }
 
-// cdDrives maps the device name of each CD drive to its serial number. A CD has no serial number, so it is identified
-// by its drive.
+// cdDrives maps the device name of each CD drive to the drive's serial number. The hypervisor identifies a CD by that
+// number, because a CD has no serial number itself.
 var cdDrives = map[string]string{"/dev/sr0": hypervisor.CDSerials[0], "/dev/sr1": hypervisor.CDSerials[1]}
 
 func (d Disk) isCD() bool { return cdDrives[d.Device] != "" }
 
+// diskOf converts the control plane's description of an attached volume to a Disk.
 func diskOf(d *agentpb.Disk) Disk {
 	return Disk{ID: d.GetVolumeId(), Device: d.GetDevice(), Hotplugged: d.GetHotplugged()}
 }
 
-// Serial returns the serial number that a guest sees for a volume. As in EC2, it is the volume ID without the dash.
-// virtio limits it to 20 bytes.
+// Serial returns the serial number that a guest sees for a volume. As in EC2, it is the volume ID without the dash. It
+// is cut to 20 bytes, the limit for a virtio disk.
 func Serial(volume string) string {
 	s := strings.ReplaceAll(volume, "-", "")
 	return s[:min(len(s), 20)]
 }
 
-// volumeOf returns the ID of the assigned volume with a serial number. The default is the root volume.
+// volumeOf returns the ID of the volume in b that has the given serial number, or the root volume's ID if no other disk
+// has it.
 func volumeOf(serial string, b *agentpb.Boot) string {
 	for _, a := range assignedDevices(b) {
 		if a.key == serial {
@@ -98,8 +102,8 @@ func volumeOf(serial string, b *agentpb.Boot) string {
 	return b.GetRootVolume()
 }
 
-// name converts the EC2 device name to a virtio disk name, such as vdf for /dev/sdf or /dev/xvdf. It returns "" for
-// names of another form.
+// virtioName converts the EC2 device name to Linux's name for a virtio disk, such as vdf for /dev/sdf or /dev/xvdf. It
+// returns "" for names of another form.
 func (d Disk) name() string {
 	for _, prefix := range []string{"/dev/sd", "/dev/xvd", "/dev/vd", "sd", "xvd", "vd"} {
 		if letters, ok := strings.CutPrefix(d.Device, prefix); ok {
@@ -154,7 +158,7 @@ func (r *Record) remove(d device) {
 }
 
 // unplugProgressOf returns a pointer to a device's unplug progress in the record. For an unknown device, it returns a
-// throwaway value.
+// pointer to a new zero value, so that callers need no nil check.
 func (r *Record) unplugProgressOf(d device) *Parting {
 	for i := range r.NICs {
 		if r.NICs[i].ID == d.id() {
@@ -184,10 +188,12 @@ func without[D device](all []D, id string) []D {
 	return slices.DeleteFunc(slices.Clone(all), func(d D) bool { return d.id() == id })
 }
 
-// assignedDevice has the fields that an assignment's interfaces and disks have in common.
+// assignedDevice has the fields that interfaces and disks have in common in an assignment, the desired state that the
+// control plane sends for a guest.
 type assignedDevice struct {
+	// id and key are as in the interface device. attachment is the ID of the device's attachment to the instance.
 	id, key, attachment string
-	detach              agentpb.Interface_Detach
+	detach              agentpb.Interface_Detach // whether the device is to be detached, and whether by force
 }
 
 // assignedDevices returns an assignment's interfaces and disks, except the root disk.

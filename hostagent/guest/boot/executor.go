@@ -18,55 +18,63 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Again is the delay that Reconcile returns when the next step can run at once.
+// AgainNow is the delay that Reconcile returns when the next step can run at once.
 const Again = time.Nanosecond
 
-// Executor runs the steps that PlanBoot returns. Set the exported fields before the first call, and do not change them
-// afterwards. Different instances may be reconciled concurrently, but each by only one goroutine at a time.
+// Executor starts, changes and stops the guests on a host, by running the steps that PlanBoot returns.
+//
+// A boot is one run of an instance, and its epoch is its number. The assignment (agentpb.Boot) is the state of the boot
+// that the control plane wants. The Record is what this host has saved on disk about the boot.
+//
+// Set the exported fields before the first call, and do not change them afterwards. Different instances may be
+// reconciled concurrently, but each by only one goroutine at a time.
 type Executor struct {
 	Hypervisor hypervisor.Hypervisor
-	Volumes    Volumes
-	Network    Network
-	Guardian   Guardian // kills guests if the host is cut off; nil if no guest can be recovered on another host
+	Volumes    Volumes  // provides the guests' disks
+	Network    Network  // provides the guests' network devices on the host
+	Guardian   Guardian // kills guests when the host loses the control plane, so that they can restart elsewhere; may be nil
 	Mover      Mover    // performs live migrations; nil if this host does not support them
 	Memories   Memories // saves and restores guest memory; nil for simulated guests
 	// Devices lists the host's hardware that can be passed through to guests. It is nil if there is none.
 	Devices hostdev.Source
 	// Hint requests an early Reconcile of an instance. If it is nil, the instance is reconciled when its delay expires.
 	Hint func(instance string)
-	// Ready is called before a guest's first instruction. It returns ErrNotYet while other work still needs the disks
-	// unmodified. It may be nil.
+	// Ready is called before a guest executes its first instruction. It returns ErrNotYet to delay the guest while
+	// other work, such as a snapshot, needs the disks unmodified. It may be nil.
 	Ready func(b *agentpb.Boot) error
-	// Fence blocks a volume's earlier writers on shared storage. It does nothing if leased, which checks this host's
-	// lease, returns an error. Fence may be nil.
+	// Fence makes shared storage reject all further writes to a volume from its earlier users, such as a failed host.
+	// It first calls leased, which returns an error unless this host is still permitted to run the guest, and does
+	// nothing in that case. Fence may be nil.
 	Fence func(ctx context.Context, volume string, leased func() error) error
-	// Exclusive is for simulated hosts, whose guests nothing else can change and which lose all running state in a
-	// crash. The executor then runs a plan up to its first wait without observing between steps, and saves the record
-	// once.
+	// Exclusive means that nothing but this executor changes the guests, and that they do not survive its crash. That
+	// is true only on simulated hosts. To save time, the executor then runs a plan up to its first wait without
+	// observing between steps, and saves the record once.
 	Exclusive bool
 	// Records stores the boot records. If it is nil, they are files below DataDir.
 	Records Records
-	DataDir string // records and console logs are in DataDir/instances/<id>
-	RunDir  string // console sockets are in RunDir/consoles
-	Accel   hypervisor.Accel
-	VNC     bool                    // give guests a display on a unix socket
-	TapName func(eni string) string // names an interface's tap device; the default is the function TapName
-	Limits  Limits
+	DataDir string           // records and console logs are in DataDir/instances/<id>
+	RunDir  string           // console sockets are in RunDir/consoles
+	Accel   hypervisor.Accel // how guests' CPUs run: with KVM, or in software emulation
+	VNC     bool             // whether guests get a graphical display, served by the VNC protocol on a Unix socket
+	// TapName returns the name of the tap, the virtual network device on the host, for the interface with the ID eni.
+	// The default is the function TapName.
+	TapName func(eni string) string
+	Limits  Limits           // timeouts and retry limits; zero fields get defaults
 	Log     *slog.Logger     // the default is slog.Default
 	Now     func() time.Time // the default is time.Now
-	// HostRun identifies the host's current uptime period, and ShuttingDown reports whether the host is shutting down.
-	// If they are nil, the real machine is asked.
-	HostRun      func() string
+	// HostRun returns an ID that changes whenever the host restarts. If it is nil, the function HostRun is used.
+	HostRun func() string
+	// ShuttingDown reports whether the host is shutting down. If it is nil, the operating system is asked.
 	ShuttingDown func(context.Context) bool
-	// Offline decides whether the host may restart a guest by itself after the host has rebooted. If it is nil, only
-	// the control plane restarts guests.
+	// OfflineRestart decides whether the host, after it has rebooted, may restart a guest without asking the control
+	// plane. If it is nil, only the control plane restarts guests.
 	Offline func(*agentpb.Boot) Offline
-	// Uptime is the time since the host started. If it is nil, run times are not measured.
+	// Uptime returns the time since the host started. If it is nil, the guests' run times are not measured.
 	Uptime func() time.Duration
 
-	samples      runTimeSamples
-	openVolumes  openVolumes
-	deviceClaims deviceClaims
+	samples      runTimeSamples // recent measurements of how long each guest has run
+	openVolumes  openVolumes    // which volumes each guest may have open
+	deviceClaims deviceClaims   // the host hardware that is reserved for starting guests
 
 	mu     sync.Mutex
 	caches map[string]*bootCache // by instance ID
@@ -75,11 +83,12 @@ type Executor struct {
 // bootCache is the in-memory state of one boot. Losing it in an agent restart only causes some steps to be repeated.
 type bootCache struct {
 	epoch         int64
-	image, volume bool   // whether the image and the volumes are ready
-	network       string // the nicsKey for which the network was applied; empty if it was not applied
-	reboots       int    // how many of hypervisor.Guest.Reboots the record already counts
-	// pendingEvents are timeline events that are written with the next save of the record. They do not justify their
-	// own fsync, because a repeated step adds them again.
+	image, volume bool // whether the image and the volumes are ready
+	// network is a fingerprint (nicsKey) of the interfaces for which the host's network was last set up, or "".
+	network string
+	reboots int // how many of the reboots that the hypervisor reports are already counted in the record
+	// pendingEvents are events for the boot's timeline that are written with the next save of the record. They are not
+	// worth a write to disk themselves, because after a crash their steps are repeated and add them again.
 	pendingEvents []TimelineEvent
 	resumed       time.Time                         // when this process last resumed the guest
 	stalled       bool                              // whether a disk error had paused the guest at the last observation
@@ -87,12 +96,12 @@ type bootCache struct {
 	disks         map[string]hypervisor.DeviceState // the guest's disks at the last observation, by serial number
 	shapes        map[string]hypervisor.Shape       // the size and I/O limits that were applied, by volume ID
 	retryAt       map[string]time.Time              // when to retry each device whose last step failed
-	fenced        map[string]bool                   // the volumes whose earlier writers were blocked
+	fenced        map[string]bool                   // the volumes for which Executor.Fence has been called successfully
 	memoryCopy    *memoryCopy                       // the save or restore of guest memory in progress, or nil
 	migration     *migrationAttempt                 // this process's outgoing migration, or nil
 }
 
-// records returns e.Records, and sets it to the file-based default if it is nil.
+// records returns e.Records, after setting it to the file-based default if it is nil.
 func (e *Executor) records() Records {
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -118,7 +127,7 @@ func (e *Executor) ConsoleSocket(instance string) string {
 }
 
 // Instances returns the IDs of the instances that have a directory or a guest on this host. The caller must reconcile
-// these in addition to the assigned instances.
+// these even if they are no longer assigned to the host, so that they are cleaned up.
 func (e *Executor) Instances(ctx context.Context) ([]string, error) {
 	here, err := e.records().Instances()
 	if err != nil {
@@ -140,7 +149,7 @@ func (e *Executor) Instances(ctx context.Context) ([]string, error) {
 // Reconcile observes an instance and runs the next step towards its assignment. want is nil for an instance that is no
 // longer assigned to this host.
 //
-// It returns the boot's status and the delay until the next call. The delay is Again if more steps can run at once, and
+// It returns the boot's status and the delay until the next call. The delay is AgainNow if more steps can run at once, and
 // 0 if no call is needed until something changes.
 //
 // The status is nil if there is nothing to report: the host does not know the instance, or has a newer epoch than the
@@ -150,8 +159,8 @@ func (e *Executor) Reconcile(ctx context.Context, want *agentpb.Boot, instance s
 		return nil, 0, fmt.Errorf("boot of %q: the assignment is for %q", instance, want.GetInstanceId())
 	}
 
-	// An error here is only logged. A full disk can keep the record from being saved, and that must not keep the guest
-	// from stopping.
+	// Update whether the Guardian may kill this guest. An error here is only logged. A full disk can keep the record
+	// from being saved, and that must not keep the guest from stopping.
 	waits, guardErr := e.syncGuard(want)
 	status, again, err := e.nextStep(ctx, want, instance)
 	if guardErr != nil {
@@ -225,7 +234,8 @@ func (t *task) runStep(ctx context.Context, step Step) (over bool, err error) {
 	return false, err
 }
 
-// Runs reports whether, according to its record, a boot has run on this host and has not ended.
+// Runs reports whether, according to its saved record, the boot with the given number (epoch) has started running on
+// this host and has not ended.
 func (e *Executor) Runs(instance string, epoch int64) bool {
 	r, err := e.load(instance)
 	return err == nil && r != nil && r.Epoch == epoch && r.Resuming && r.Ended == nil
@@ -277,7 +287,8 @@ func (e *Executor) Plan(ctx context.Context, want *agentpb.Boot, instance string
 	return PlanBoot(want, o), nil
 }
 
-// observe collects the input of PlanBoot from the record, the hypervisor, the network and the in-memory cache.
+// observe collects the current state of an instance, which is the input of PlanBoot. It reads the saved record, the
+// hypervisor, the network and the in-memory cache.
 func (e *Executor) observe(ctx context.Context, want *agentpb.Boot, instance string) (Observed, error) {
 	o := Observed{Now: e.now(), Limits: e.Limits.withDefaults(), TapName: e.TapName, Taps: map[string]TapState{}}
 	var err error
@@ -301,7 +312,7 @@ func (e *Executor) observe(ctx context.Context, want *agentpb.Boot, instance str
 	}
 	e.observeUSB(want, &o)
 
-	// Look up the tap of every interface that is assigned or still recorded.
+	// Look up the host-side network device (tap) of every interface that is in the assignment or still in the record.
 	nics, taps := map[string]NIC{}, e.TapName
 	if taps == nil {
 		taps = TapName
@@ -322,7 +333,7 @@ func (e *Executor) observe(ctx context.Context, want *agentpb.Boot, instance str
 		}
 	}
 
-	// Add the state that only this process has.
+	// Add the state that is kept only in memory.
 	l := e.cacheFor(instance, want.GetEpoch())
 	if o.Record != nil && o.Record.Epoch == l.epoch {
 		for _, m := range l.pendingEvents {
@@ -360,8 +371,8 @@ func (e *Executor) observe(ctx context.Context, want *agentpb.Boot, instance str
 	return o, errors.Join(e.countReboots(&o, l), e.noteWatchdog(o.Record, o.Guest), e.notePanic(o.Record, o.Guest))
 }
 
-// noteWatchdog adds the guest's latest watchdog reset to the record. A watchdog is a virtual timer that resets the
-// guest if the guest stops feeding it.
+// noteWatchdog adds the guest's latest watchdog reset to the record. A watchdog is a virtual timer that the guest must
+// restart regularly. If the guest hangs, the timer expires and reboots it.
 func (e *Executor) noteWatchdog(r *Record, g *hypervisor.Guest) error {
 	if r == nil || g == nil || g.Epoch != r.Epoch || g.LastWatchdog.IsZero() {
 		return nil
@@ -405,8 +416,8 @@ func (e *Executor) save(r *Record) error {
 	return nil
 }
 
-// cacheFor returns the in-memory state of an instance's boot. A different epoch gets an empty cache. Epoch 0 (no
-// assignment) matches any existing cache.
+// cacheFor returns the in-memory state of an instance's boot. It starts an empty cache if the existing one is for
+// another epoch (boot number). Pass epoch 0 to get the existing cache whatever its epoch.
 func (e *Executor) cacheFor(instance string, epoch int64) *bootCache {
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -421,8 +432,9 @@ func (e *Executor) cacheFor(instance string, epoch int64) *bootCache {
 	return l
 }
 
-// statusOf returns the status to report. That is the record's status if the record has the assigned epoch or nothing is
-// assigned. An epoch that has no record yet is reported as PhaseAssigned, and an outdated assignment gets nil.
+// statusOf returns the status to report to the control plane. That is the saved record's status if the record is for
+// the boot in want, or if want is nil. A boot that has no record yet is reported as PhaseAssigned. The result is nil if
+// this host already knows a newer boot than want.
 func statusOf(o Observed, want *agentpb.Boot) *agentpb.BootStatus {
 	switch r := o.Record; {
 	case r != nil && (want == nil || r.Epoch == want.GetEpoch()):
@@ -439,7 +451,7 @@ func statusOf(o Observed, want *agentpb.Boot) *agentpb.BootStatus {
 	return nil
 }
 
-// validName reports whether an ID is safe to use as a single path element.
+// isSafePathElement reports whether an ID is safe to use as a single path element.
 func validName(id string) bool {
 	return id != "" && id != "." && id != ".." && !strings.ContainsAny(id, "/\x00")
 }

@@ -2,9 +2,9 @@ package boot
 
 import "context"
 
-// fence blocks the earlier writers of volumes that the guest is about to open, such as a failed host with the same
-// shared storage. It does so only once per attachment, because after a hot plug with an unknown result, the writer may
-// be this guest.
+// fence makes shared storage reject further writes from the earlier users, such as a failed host, of the volumes that
+// the guest is about to open. It does so only once for each attached volume. When an attach is retried, the first
+// attempt may have succeeded, and a second fence would lock out this very guest.
 func (t *task) fence(ctx context.Context, disks ...Disk) error {
 	if t.Fence == nil {
 		return nil

@@ -10,15 +10,18 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// PlatformWindows is the platform of a Windows guest in an assignment. It equals model.PlatformWindows.
+// PlatformWindows is the value of agentpb.Boot.Platform for a Windows guest. It must equal the control plane's constant
+// of the same name.
 const PlatformWindows = "windows"
 
+// nestingModes converts the control plane's setting for nested virtualization (a guest that runs its own virtual
+// machines) to the hypervisor's.
 var nesting = map[agentpb.Hardware_Nested]hypervisor.Nesting{
 	agentpb.Hardware_ENABLED:  hypervisor.NestingOn,
 	agentpb.Hardware_DISABLED: hypervisor.NestingOff,
 }
 
-// WithHardware returns spec with the processor, the I/O threads and the peripherals of an assignment. h may be nil.
+// WithHardware returns spec with the processor, the disk I/O threads and the peripherals that h asks for. h may be nil.
 func WithHardware(spec hypervisor.Spec, h *agentpb.Hardware) hypervisor.Spec {
 	spec.Threads, spec.Nesting, spec.IOThreads = int(h.GetThreads()), nesting[h.GetNested()], int(h.GetIoThreads())
 	p := h.GetPeripherals()
@@ -31,9 +34,9 @@ func WithHardware(spec hypervisor.Spec, h *agentpb.Hardware) hypervisor.Spec {
 	return spec
 }
 
-// HardwareKey identifies the virtual hardware that a guest gets on this host. A fast launch restores a guest from a
-// template's saved memory. It may use only a template with the same key, because a restored guest keeps the hardware
-// that it was saved with.
+// HardwareKey returns a fingerprint of the virtual hardware that a guest gets on this host. A guest can start from the
+// saved memory of a pre-booted guest only if their keys are equal, because a running operating system cannot cope with
+// a change of hardware.
 func HardwareKey(hv hypervisor.Hypervisor, accel hypervisor.Accel, h *agentpb.Hardware) string {
 	spec := WithHardware(hypervisor.Spec{}, h)
 	if c, ok := hv.(hypervisor.HostSettingsProvider); ok {
@@ -46,13 +49,14 @@ func HardwareKey(hv hypervisor.Hypervisor, accel hypervisor.Accel, h *agentpb.Ha
 		accel, spec.Host.CPU, h.GetCores(), spec.Threads, spec.Nests(), spec.IOThreads)
 }
 
-// HardwareFeatures returns the hardware features that this host advertises, including whether its guests can run their
-// own virtual machines (nested virtualization). They equal the control plane's model.FeatureHardware and
-// model.FeatureNested.
+// HardwareFeatures returns the feature names with which this host tells the control plane what it supports: always
+// configurable guest hardware, and nested virtualization if its guests can run their own virtual machines. The names
+// must equal the control plane's model.FeatureHardware and model.FeatureNested.
 func HardwareFeatures(accel hypervisor.Accel) []string { return hardwareFeatures("/sys/module", accel) }
 
+// hardwareFeatures is HardwareFeatures with the kernel's directory of modules as a parameter, for tests.
 func hardwareFeatures(modules string, accel hypervisor.Accel) []string {
-	nests := accel != hypervisor.KVM // QEMU's software emulator (TCG) emulates AMD's virtualization extension, SVM
+	nests := accel != hypervisor.KVM // without KVM, QEMU emulates the CPU in software, including its virtualization instructions
 	for _, module := range []string{"kvm_intel", "kvm_amd"} {
 		b, _ := os.ReadFile(filepath.Join(modules, module, "parameters", "nested")) // at most one of them is loaded
 		value := strings.TrimSpace(string(b))

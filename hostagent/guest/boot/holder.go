@@ -8,8 +8,9 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// openVolumes caches which volumes each guest on this host may have open. A host may have thousands of records, so they
-// are read once, on first use, and each save updates the cache.
+// openVolumes caches which volumes each guest on this host may have open. That information is in the records, the files
+// in which the host saves each instance's state. There may be thousands of them, so they are read once, on first use,
+// and each save updates the cache.
 type openVolumes struct {
 	mu         sync.Mutex
 	byInstance map[string][]string // volume IDs by instance; nil until the records are read
@@ -35,6 +36,7 @@ func (e *Executor) Holder(volume string) (string, error) {
 	return "", nil
 }
 
+// readOpenVolumes builds the content of openVolumes.byInstance from the records.
 func (e *Executor) readOpenVolumes() (map[string][]string, error) {
 	here, err := e.records().Instances()
 	if err != nil {
@@ -74,8 +76,9 @@ func (h *openVolumes) invalidate() {
 	h.byInstance = nil
 }
 
-// DiscardEnded removes the records and console logs of the matching instances, so that they can start here again with
-// any epoch. It fails if one of their guests has not ended and been cleaned up.
+// DiscardEnded removes the records and console logs of the matching instances. The host thereby forgets their epochs
+// (the numbers of their runs), and no longer rejects a start with a lower number. It fails if one of their guests has
+// not ended and been cleaned up.
 func (e *Executor) DiscardEnded(match func(instance string) bool) error {
 	here, err := e.records().Instances()
 	if err != nil {
@@ -99,7 +102,8 @@ func (e *Executor) DiscardEnded(match func(instance string) bool) error {
 	return nil
 }
 
-// LastBoots returns the epoch and the end cause of each instance's last boot on this host, by instance ID.
+// LastBoots returns, by instance ID, the number (epoch) of each instance's last run on this host, and why that run
+// ended.
 func (e *Executor) LastBoots() (map[string]*agentpb.LastBoot, error) {
 	here, err := e.records().Instances()
 	if err != nil {
@@ -109,7 +113,7 @@ func (e *Executor) LastBoots() (map[string]*agentpb.LastBoot, error) {
 	out := map[string]*agentpb.LastBoot{}
 	for _, id := range here {
 		r, err := e.load(id)
-		if err != nil || r == nil { // the boot loop reports an unreadable record
+		if err != nil || r == nil { // skip an unreadable record, because Reconcile reports that error
 			continue
 		}
 		last := &agentpb.LastBoot{InstanceId: id, LastEpoch: max(r.Epoch, r.Going, r.Stays)}

@@ -33,13 +33,14 @@ var currentHostRun = sync.OnceValue(HostRun)
 // shutdown.
 type shutdownCache struct {
 	mu   sync.Mutex
-	at   time.Time
-	down bool
+	at   time.Time // when down was determined
+	down bool      // whether the host was shutting down then
 }
 
-// hostShutdown is global, because all simulated hosts in a process share one machine.
+// hostShutdown is the cache that all Executors use. A test process may have several, but they run on one machine.
 var hostShutdown shutdownCache
 
+// shuttingDown reports whether the host is shutting down, from the cache if that is fresh.
 func (h *shutdownCache) shuttingDown(ctx context.Context) bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -55,11 +56,12 @@ func (h *shutdownCache) shuttingDown(ctx context.Context) bool {
 // a shutdown (by systemd-user-sessions under systemd).
 func shuttingDown(ctx context.Context) bool { return shuttingDownIn(ctx, "/run") }
 
+// shuttingDownIn is shuttingDown with the path of /run as a parameter, for tests.
 func shuttingDownIn(ctx context.Context, run string) bool {
 	if _, err := os.Stat(run + "/systemd/system"); err == nil {
 		ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
 		defer cancel()
-		// The exit status is nonzero in every state but "running".
+		// Ignore the error, because systemctl exits with a nonzero status in every state but "running".
 		out, _ := exec.CommandContext(ctx, "systemctl", "is-system-running").Output()
 		if state := strings.TrimSpace(string(out)); state != "" && state != "unknown" {
 			return state == "stopping"
@@ -69,6 +71,7 @@ func shuttingDownIn(ctx context.Context, run string) bool {
 	return err == nil
 }
 
+// hostRun returns the ID of the host's current uptime period, from e.HostRun if that is set.
 func (e *Executor) hostRun() string {
 	if e.HostRun != nil {
 		return e.HostRun()
@@ -84,8 +87,8 @@ func (e *Executor) HostIsShuttingDown(ctx context.Context) bool {
 	return hostShutdown.shuttingDown(ctx)
 }
 
-// observeHost adds the host's state to o, and updates the record if the host has restarted. It checks for a shutdown
-// only if a boot is about to begin or its guest has ended.
+// observeHost adds the host's state to o, and updates the instance's saved record if the host has restarted. Asking
+// whether the host is shutting down is slow, so it does that only if a guest is about to start or has just ended.
 func (e *Executor) observeHost(ctx context.Context, o *Observed, want *agentpb.Boot) error {
 	o.HostRun = e.hostRun()
 	r, g := o.Record, o.Guest
@@ -97,8 +100,8 @@ func (e *Executor) observeHost(ctx context.Context, o *Observed, want *agentpb.B
 		o.Offline = e.Offline(want)
 	}
 
-	// If the guest ran and is gone, the record keeps its old HostRun as evidence that the host's restart ended the
-	// guest.
+	// If the guest has run (Resuming) and is gone, the record keeps its old HostRun as evidence that the host's restart
+	// ended the guest.
 	if r == nil || r.Ended != nil || r.HostRun == o.HostRun || (r.Resuming && gone) {
 		return nil
 	}
@@ -110,8 +113,8 @@ func (e *Executor) observeHost(ctx context.Context, o *Observed, want *agentpb.B
 	return e.save(r)
 }
 
-// endedByHost returns the ending of a guest that was ended by its host's shutdown, or by another program on the host.
-// Otherwise it returns false.
+// endedByHost returns why a guest ended, and true, if the cause was its host's shutdown or restart, another program on
+// the host, or a shutdown that nobody observed. It returns false for any other cause.
 func (o *Observed) endedByHost() (Ending, bool) {
 	ending := func(cause, why string) (Ending, bool) {
 		const code = "Server.HostInitiatedShutdown"

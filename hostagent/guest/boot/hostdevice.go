@@ -19,13 +19,13 @@ const (
 	OpPlugUSB   Op = "plug-usb"   // give the guest the device at its current address
 )
 
-// The timeline events of the USB steps.
+// The names of the events that are added to a guest's timeline, the history that is reported with its status.
 const (
-	StepUSBLost    = "usb-disconnected"
-	StepUSBPlugged = "usb-reconnected"
+	StepUSBLost    = "usb-disconnected" // added by OpUnplugUSB
+	StepUSBPlugged = "usb-reconnected"  // added by OpPlugUSB
 )
 
-// maxDeviceDelays is how many times a start is postponed for an unavailable host device before the boot fails. The
+// maxDeviceDelays is how many times a guest's start is postponed for an unavailable host device before it fails. The
 // pauses add up to about a minute, which a USB device may need to appear after the host boots.
 const maxDeviceDelays = 5
 
@@ -41,8 +41,8 @@ type deviceClaims struct {
 	byDevice map[string]string // the instance, by device ID
 }
 
-// claim reserves a device for an instance. It returns false if another instance has reserved one of the overlapping
-// devices.
+// claim reserves the device id for an instance. overlaps lists the IDs of the devices that cannot be given to another
+// guest at the same time, including id. claim returns false if another instance has reserved one of them.
 func (s *deviceClaims) claim(instance, id string, overlaps []string) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -56,6 +56,7 @@ func (s *deviceClaims) claim(instance, id string, overlaps []string) bool {
 	return true
 }
 
+// release ends all reservations of an instance.
 func (s *deviceClaims) release(instance string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -66,7 +67,7 @@ func (s *deviceClaims) release(instance string) {
 	}
 }
 
-// launchWithDevices is launch for a guest that may have host devices.
+// launchWithDevices starts a guest, paused, with the host devices that are assigned to it, if any.
 //
 // A device is claimed before the hypervisor is asked whether another guest has it, and stays claimed until the
 // hypervisor lists the new guest. Two simultaneous starts therefore cannot both find it free.
@@ -87,7 +88,8 @@ func (t *task) launchWithDevices(ctx context.Context, spec hypervisor.Spec) erro
 	return t.Hypervisor.Start(ctx, spec) // a guest with host devices is never restored from saved memory
 }
 
-// claimDevice checks that the device is the assigned hardware, and that neither the host nor another guest uses it.
+// claimDevice finds the hardware that want describes, checks that neither the host nor another guest uses it, and
+// reserves it for this task's instance.
 func (t *task) claimDevice(ctx context.Context, want *agentpb.BootDevice) (hypervisor.HostDevice, error) {
 	if t.Devices == nil {
 		return hypervisor.HostDevice{}, hostdev.ErrMissing
@@ -113,8 +115,8 @@ func (t *task) claimDevice(ctx context.Context, want *agentpb.BootDevice) (hyper
 }
 
 // deviceUnavailable turns an error of claimDevice into a temporary error, or into a permanent failure after
-// maxDeviceDelays attempts. The details can name the host's mounts and other accounts' instances, so they are only
-// logged.
+// maxDeviceDelays attempts. The instance's user sees the result. The original error can name the host's mounts and
+// other accounts' instances, so it is only logged.
 func (t *task) deviceUnavailable(want *agentpb.BootDevice, err error) error {
 	reasons := []error{hostdev.ErrMissing, hostdev.ErrReplaced, hostdev.ErrRefused, errDeviceTaken}
 	at := slices.IndexFunc(reasons, func(reason error) bool { return errors.Is(err, reason) })
@@ -153,8 +155,8 @@ func (e *Executor) observeUSB(want *agentpb.Boot, o *Observed) {
 	}
 }
 
-// planUSBReconnect gives a running guest its USB devices again after they were reset or reconnected. libvirt does not
-// do that by itself.
+// planUSBReconnect returns the steps that give a running guest its USB devices again after they were reset or
+// reconnected. libvirt, which manages the guests, does not do that by itself.
 func planUSBReconnect(o Observed) []Step {
 	var steps []Step
 	for _, has := range o.Guest.HostDevices {
@@ -178,8 +180,8 @@ func planUSBReconnect(o Observed) []Step {
 	return steps
 }
 
-// usbStep runs OpUnplugUSB or OpPlugUSB. A returning device gets the same checks as at a start, because the host may
-// have mounted it in the meantime.
+// usbStep runs OpUnplugUSB or OpPlugUSB. A reconnected device gets the same checks as at a guest's start, because the
+// host may have mounted a file system on it in the meantime.
 func (t *task) usbStep(ctx context.Context, s Step) (err error) {
 	d, state, moment := hypervisor.HostDevice{ID: s.USB}, hypervisor.Gone, StepUSBLost
 	if s.Op == OpPlugUSB {

@@ -9,12 +9,12 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// storeDir returns the directory of the instance store, EC2's temporary local disks. It is removed when a boot is
-// cleaned up, and again before the next boot begins.
+// instanceStoreDir returns the directory of the instance store, the temporary local disks that last for one run of an
+// instance. The directory is removed after the guest has ended, and again before the next start.
 func (t *task) storeDir() string { return filepath.Join(t.Dir(t.instance), "store") }
 
-// instanceStore creates the boot's temporary disks. They are sparse files on this host, even if the volumes are on
-// shared storage.
+// createInstanceStore creates a guest's temporary disks. They are sparse files on this host, even if the guest's
+// volumes are on shared storage. A simulated host (Exclusive) creates no files.
 func (t *task) instanceStore() (disks []hypervisor.Disk, err error) {
 	for n := range t.want.GetStoreDisks() {
 		d := hypervisor.Disk{Format: "raw", Serial: fmt.Sprintf("ephemeral%d", n)}

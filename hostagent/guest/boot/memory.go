@@ -8,12 +8,12 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// memoryCopy is a save or restore of a guest's memory. It runs in the background, because it can take longer than a
-// step may block.
+// memoryCopy is a save of a guest's memory to disk, or a restore from there. It runs in the background, because it can
+// take minutes, and the executor must meanwhile be able to react to a forced stop.
 type memoryCopy struct {
 	cancel context.CancelFunc
-	done   chan struct{}
-	err    error
+	done   chan struct{} // closed when the copy has ended
+	err    error         // the result; valid once done is closed
 }
 
 // copyMemory starts do in the background, unless a copy is already running. It waits a few seconds, and returns the
@@ -36,7 +36,7 @@ func (t *task) copyMemory(ctx context.Context, do func(context.Context) error) e
 		err := l.memoryCopy.err
 		l.memoryCopy = nil
 		return err
-	case <-time.After(t.o.Limits.ForceDetach): // return to the planner, because a forced stop may have been requested meanwhile
+	case <-time.After(t.o.Limits.ForceDetach): // a short wait, after which the caller checks whether a forced stop was requested
 	case <-ctx.Done():
 	}
 	return ErrNotYet
@@ -51,8 +51,8 @@ func (t *task) cancelMemoryCopy() {
 	}
 }
 
-// hibernate saves the guest's memory to disk. If that fails, it resumes the guest so that it can be shut down normally,
-// as EC2 does.
+// hibernate saves the guest's memory to disk, which leaves the guest paused. If the save fails, hibernate resumes the
+// guest so that it can be shut down normally instead.
 func (t *task) hibernate(ctx context.Context) (err error) {
 	r := t.o.Record
 	if r.StopAsked.IsZero() {
@@ -87,8 +87,8 @@ func (t *task) hibernate(ctx context.Context) (err error) {
 	return t.save()
 }
 
-// launch starts the guest paused. It restores the saved memory that the assignment names, if any, and otherwise boots
-// the guest normally.
+// launch starts the guest paused. It restores the saved memory that the control plane has named, if any, and otherwise
+// boots the guest normally.
 func (t *task) launch(ctx context.Context, spec hypervisor.Spec) error {
 	r, l := t.o.Record, t.cacheFor(t.instance, t.want.GetEpoch())
 	if l.memoryCopy == nil {
@@ -123,8 +123,9 @@ func (t *task) launch(ctx context.Context, spec hypervisor.Spec) error {
 	return t.save()
 }
 
-// restorable reports whether the guest should be restored from saved memory. The last start attempt always boots
-// normally. If a requested restore is not possible, the reason is added to the timeline.
+// restorable reports whether the guest should be restored from saved memory. The last permitted start attempt always
+// boots normally, in case the saved memory caused the earlier failures. If a requested restore is not possible, the
+// reason is added to the events that are reported with the guest's status.
 func (t *task) restorable(l *bootCache) (bool, error) {
 	if t.Memories == nil || t.want.GetMemory() == "" {
 		return false, nil
