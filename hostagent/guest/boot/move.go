@@ -10,19 +10,19 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// migrationAttempt is an outgoing live migration that runs in the background. It does not survive a restart of this
-// process.
+// migrationAttempt is one attempt to move a running guest to another host (live migration). It runs in the background,
+// and does not survive a restart of this process.
 type migrationAttempt struct {
 	cancel context.CancelFunc
 
 	mu        sync.Mutex
-	done      bool
+	done      bool                 // the attempt has finished, with or without success
 	cancelled bool                 // cancel was called before the attempt finished
-	sent      hypervisor.SentGuest // after a success, the handle of the paused guest on this host
+	sent      hypervisor.SentGuest // after a success, the handle of the paused copy that remains on this host
 	err       error
 }
 
-// state returns the attempt's progress, and its error text if it failed. a may be nil.
+// state returns the attempt's progress, whether it was cancelled, and its error text if it failed. a may be nil.
 func (a *migrationAttempt) state() (g MigrationState, givenUp bool, failure string) {
 	if a == nil {
 		return MigrationNone, false, ""
@@ -65,6 +65,8 @@ func (t *task) migrationStep(ctx context.Context, s Step) error {
 		}
 
 		t.log().Warn("migration failed; the guest stays on this host", "instance_id", t.instance, "boot", s.Epoch, "as", s.Count, "why", s.Why)
+		// s.Count identifies the attempt. With Stays (the last failed attempt) equal to Going (the last attempt begun),
+		// no attempt is unresolved.
 		r.Going, r.Stays, r.StaysWhy = s.Count, s.Count, s.Why
 		if err := t.save(); err != nil {
 			return err
@@ -86,8 +88,9 @@ func (t *task) migrationStep(ctx context.Context, s Step) error {
 	return t.save()
 }
 
-// prepareIncoming makes this host ready to receive a migrating guest. The guest is marked for the guardian first, so
-// that it never exists here without fencing.
+// prepareIncoming makes this host ready to receive a migrating guest. It first registers the guest with the guardian,
+// the process that kills guests when their host loses contact with the control plane. The guest could otherwise keep
+// running here after it was restarted elsewhere.
 func (t *task) prepareIncoming(ctx context.Context, l *bootCache) error {
 	if t.Mover == nil {
 		return &Failure{Code: "Server.InternalError", Message: "this host does not accept incoming migrations"}
@@ -107,8 +110,9 @@ func (t *task) prepareIncoming(ctx context.Context, l *bootCache) error {
 	return nil
 }
 
-// startMigration starts an outgoing migration in the background. The attempt is saved in the record first, so that the
-// next agent process can resolve it if this process crashes.
+// startMigration starts an outgoing migration in the background. epoch is the number of the guest's next run, on the
+// destination, and identifies the attempt. It is saved on disk first, so that after a crash the next agent process
+// knows that an attempt was interrupted.
 func (t *task) startMigration(l *bootCache, epoch int64) error {
 	r := t.o.Record
 	r.Going, r.GoingShared = epoch, t.want.GetTo().GetShared()
@@ -143,8 +147,9 @@ func (t *task) startMigration(l *bootCache, epoch int64) error {
 	return nil
 }
 
-// destroySource destroys the paused guest that a completed migration leaves on the source. It confirms the migration to
-// the hypervisor if this process ran the attempt. Otherwise, or if that fails, it kills the guest.
+// destroySource destroys the paused guest that a completed migration leaves on the source. If this process ran the
+// migration, it tells the hypervisor that the migration has succeeded, which ends the guest. If an earlier process ran
+// it, or if that call fails, destroySource kills the guest.
 func (t *task) destroySource(ctx context.Context, l *bootCache, s Step) error {
 	if l.migration != nil && l.migration.sent != nil {
 		sent := l.migration.sent

@@ -7,10 +7,12 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// StepPanic is the timeline event for the guest's latest kernel panic. It equals model.StepKernelPanic.
+// StepPanic names the event of the guest's latest kernel panic in the instance's timeline. The control plane has the
+// same name as model.StepKernelPanic.
 const StepPanic = "kernel-panic"
 
-// notePanic adds the guest's latest kernel panic to the record. The hypervisor has already reset the guest.
+// notePanic adds g's latest kernel panic to r, the guest's state on disk, unless r already has it. The hypervisor has
+// already reset the guest.
 func (e *Executor) notePanic(r *Record, g *hypervisor.Guest) error {
 	if r == nil || g == nil || g.Epoch != r.Epoch || g.LastPanic.IsZero() {
 		return nil

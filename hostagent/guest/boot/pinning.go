@@ -5,8 +5,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// pinningOf converts the host CPU cores and huge pages that are reserved for a guest to the hypervisor's type. It
-// returns nil if p is nil.
+// pinningOf converts a guest's pinning, the host CPUs and huge memory pages that are reserved for it, from the control
+// plane's type to the hypervisor's. It returns nil if p is nil.
 func pinningOf(p *agentpb.Pinning) *hypervisor.Pinning {
 	if p == nil {
 		return nil

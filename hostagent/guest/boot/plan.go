@@ -9,20 +9,24 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Limits has the timeouts and retry intervals of a boot. A zero field takes the default in parentheses.
+// Limits has the timeouts and retry intervals of a boot, which is one run of an instance on one host, from its start to
+// its stop. A zero field takes the default in parentheses.
 type Limits struct {
-	Prepare              time.Duration // from the assignment to a running guest, including the image's download (30 min)
-	MaxStarts            int           // failed starts before the boot fails, not counting temporary errors (3)
-	StartBackoff         time.Duration // after the first failed start; doubles with each further failure, up to 16 times this value (2 s)
-	Stop                 time.Duration // from the first press of the power button until the guest is destroyed (2 min)
-	Reboot               time.Duration // from a reboot request until the guest is reset (2 min)
-	RetryInterval        time.Duration // between presses of the power button, which a booting guest misses, and between other retries (10 s)
-	StallRetry           time.Duration // between attempts to resume a guest that a disk error has paused (10 s)
-	ResumeAfterMigration time.Duration // for a migrated guest to resume on its destination (1 min)
-	Poll                 time.Duration // between checks on background work (1 s)
-	Unplug               time.Duration // for a guest to release a device before the device is reported as stuck (2 min)
-	ForceDetach          time.Duration // for a guest to release a device before a forced detach cuts it off (5 s)
-	ConsoleRetention     time.Duration // how long the console log of an unassigned boot is kept (7 days)
+	// Time from accepting the boot until its guest runs, including the image's download (30 min).
+	Prepare   time.Duration
+	MaxStarts int // failed starts before the boot fails, not counting temporary errors (3)
+	// Wait after the first failed start; doubles with each further failure, up to 16 times this value (2 s).
+	StartBackoff time.Duration
+	Stop         time.Duration // time from the first press of the power button until the guest is destroyed (2 min)
+	Reboot       time.Duration // time from a reboot request until the guest is reset (2 min)
+	// Wait between retries, such as pressing the power button again for a guest that was still booting (10 s).
+	RetryInterval        time.Duration
+	StallRetry           time.Duration // wait between attempts to resume a guest that a disk error has paused (10 s)
+	ResumeAfterMigration time.Duration // time that a migrated guest has to resume on its destination (1 min)
+	Poll                 time.Duration // wait between checks on background work (1 s)
+	Unplug               time.Duration // time that a guest has to release a device before the device is reported as stuck (2 min)
+	ForceDetach          time.Duration // time that a guest has to release a device before a forced detach cuts it off (5 s)
+	ConsoleRetention     time.Duration // how long the console log is kept after the boot was cleaned up (7 days)
 }
 
 func (l Limits) withDefaults() Limits {
@@ -50,18 +54,19 @@ func (l Limits) withDefaults() Limits {
 	return l
 }
 
-// Observed is the actual state of an instance on this host. PlanBoot compares it with the assignment, which is the
-// desired state.
+// Observed is the actual state of an instance on this host. PlanBoot compares it with the assignment, the state that
+// the control plane wants. Each boot of the instance has a number, its epoch, and a Record, which is what this host has
+// saved about it.
 type Observed struct {
 	Now     time.Time
 	Limits  Limits
-	TapName func(eni string) string // names the tap devices of a new record
+	TapName func(eni string) string // returns the name of a network interface's tap, the host's end of that interface
 	Record  *Record                 // nil if the instance has no record
 	Guest   *hypervisor.Guest       // nil if the hypervisor has no guest for the instance
-	Taps    map[string]TapState     // by interface ID, for the interfaces of both the record and the assignment
-	// These flags say which prerequisites of the assigned epoch are ready. NetworkReady is set only if this process
-	// applied the network for the current set of interfaces, because the host may have rebooted since an earlier
-	// process did.
+	Taps    map[string]TapState     // where each tap is, by interface ID, for the interfaces of both the record and the assignment
+	// These flags say which prerequisites of the assigned boot are ready. NetworkReady is set only if this process has
+	// set up the network for the current interfaces. An earlier process's work does not count, because a reboot of the
+	// host may have undone it.
 	ImageReady, VolumeReady, NetworkReady bool
 	LastResume                            time.Time // when this process last resumed the guest; zero if it has not
 	// RetryAt has the time of the next attempt for each device whose last step failed, by device ID.
@@ -71,20 +76,19 @@ type Observed struct {
 	NeedsShape map[string]bool
 	// USB has the addresses at which the host finds each USB device of a running guest, by the device's ID.
 	USB map[string][]hypervisor.USBAddress
-	// HostRun identifies the host's current uptime period, and changes when the host restarts. HostShuttingDown is
-	// looked up only if it can affect the plan.
-	HostRun          string
+	// HostRun identifies the host's current uptime period, and changes when the host restarts.
+	HostRun string
+	// HostShuttingDown is looked up only if it can affect the plan, and is false the rest of the time.
 	HostShuttingDown bool
 	// Offline says whether the host may restart the guest without the control plane. It is looked up only for a guest
 	// that ran and has ended.
 	Offline Offline
 
-	// ExpectsIncoming means that this process is ready to receive the guest by live migration. The other fields
-	// describe this process's attempt to migrate the guest to another host.
+	// ExpectsIncoming means that this process is ready to receive the guest by live migration.
 	ExpectsIncoming    bool
-	Migration          MigrationState
-	MigrationCancelled bool
-	MigrationError     string
+	Migration          MigrationState // the progress of this process's attempt to migrate the guest to another host
+	MigrationCancelled bool           // that attempt was asked to stop
+	MigrationError     string         // why that attempt failed
 }
 
 // Op is a kind of step.
@@ -97,7 +101,7 @@ const (
 	OpEnsureVolumes Op = "volume"        // make sure that the volumes are on this host
 	OpApplyNetwork  Op = "network"       // set up the guest's VPC on this host
 	OpCreateTap     Op = "tap"           // create a tap device, which is the host's end of a guest's network interface
-	OpStart         Op = "start"         // start the guest, paused
+	OpStart         Op = "start"         // create the guest in the hypervisor, but leave it paused
 	OpAttachTap     Op = "attach"        // move a tap into its VPC's network namespace
 	OpResume        Op = "resume"        // let the paused guest run
 	OpRecordRunning Op = "seen"          // record that the guest is running
@@ -107,7 +111,7 @@ const (
 	OpPowerButton   Op = "button"        // press the virtual power button, which asks the guest to shut down
 	OpSaveMemory    Op = "save"          // pause the guest and save its memory
 	OpDestroy       Op = "destroy"       // kill the guest at once, like pulling its power cord
-	OpRecordEnd     Op = "end"           // record the end and its cause
+	OpRecordEnd     Op = "end"           // record that the boot has ended, and why
 	OpUndefine      Op = "forget"        // remove the ended guest's definition from the hypervisor
 	OpDeleteTap     Op = "delete-tap"    // remove a tap
 	OpRecordDevice  Op = "record-device" // add an interface or a disk to the record
@@ -118,7 +122,7 @@ const (
 	OpRecordStuck   Op = "stuck"         // record that the guest has not released a device in time
 	OpApplyShape    Op = "shape"         // apply a disk's size and I/O limits in a running guest
 	OpForceDetach   Op = "cut"           // cut off a device that the guest has not released, and record that
-	OpRelease       Op = "release"       // record that the cleanup is complete; only the console log and the record remain
+	OpRelease       Op = "release"       // record that the boot's resources are released; only the console log and the record remain
 	OpDiscard       Op = "discard"       // remove the console log and the record
 	OpWait          Op = "wait"          // do nothing, and plan again later
 	OpRefuse        Op = "refuse"        // ignore the assignment, because this host has a newer epoch
@@ -127,14 +131,14 @@ const (
 // Step is one action of a plan. Op determines which of the other fields are set.
 type Step struct {
 	Op     Op
-	Epoch  int64
+	Epoch  int64         // the boot that the step acts on
 	NIC    NIC           // for a step on an interface
 	Disk   Disk          // for a step on a disk
 	USB    string        // for a step on a USB device: its ID
 	Count  int64         // for a reboot step, the reboot count; for a migration step, the epoch on the destination
 	Ending Ending        // for OpRecordEnd
 	After  time.Duration // for OpWait
-	Why    string        // the reason, if any; for OpUnplug, set only if the assignment did not ask for the unplug
+	Why    string        // the reason, for logs; OpUnplug has one only if the device is unplugged to repair it
 }
 
 // String returns the step as a line of a plan.
@@ -184,9 +188,9 @@ func (s Step) device() device {
 	return s.NIC
 }
 
-// PlanBoot returns the steps that bring the observed state to the desired state, or nil if they already match. want is
-// nil for an instance that is no longer assigned to this host. Its guest is left running, because only an assignment of
-// the same or a newer epoch may end a guest.
+// PlanBoot returns the steps that bring the observed state to the assignment want, or nil if they already match. want
+// is nil for an instance that is no longer assigned to this host. That instance's guest is left running: only an
+// assignment of the same or a newer epoch may end a guest.
 //
 // Running the first step and planning again returns the rest of the plan, unless something else has changed in between.
 func PlanBoot(want *agentpb.Boot, o Observed) []Step {
@@ -212,7 +216,7 @@ func PlanBoot(want *agentpb.Boot, o Observed) []Step {
 		}
 		if o.Guest == nil || o.Guest.Epoch < epoch {
 			steps = removeOldEpoch(&o)
-			if o.Record != nil { // only the older record knows which files its migration has left here
+			if o.Record != nil { // remove the files of the old epoch's migration now: only its record lists them
 				steps = append(steps, planDropVolumes(want, o)...)
 			}
 		}
@@ -294,11 +298,12 @@ func newRecord(want *agentpb.Boot, now time.Time, tap func(eni string) string) *
 	return r
 }
 
+// nicOf converts an assigned network interface to its entry in the record. tap names its tap device.
 func nicOf(i *agentpb.Interface, tap func(eni string) string) NIC {
 	return NIC{ID: i.GetId(), Tap: tap(i.GetId()), VPC: i.GetVpcId(), Subnet: i.GetSubnetId(), MAC: i.GetMac(), Local: i.GetLan() != nil}
 }
 
-// removeOldEpoch returns the steps that clean up an older epoch. Its guest is destroyed before the newer guest starts,
+// planRemoveOldEpoch returns the steps that clean up an older epoch. Its guest is destroyed before the newer guest starts,
 // so the two never run together. It updates o to the state after these steps.
 func removeOldEpoch(o *Observed) []Step {
 	var steps []Step
@@ -336,8 +341,8 @@ func planDeleteTaps(o *Observed) []Step {
 
 // planStart plans the launch of a boot whose guest has not run yet.
 //
-// The guest starts paused, because QEMU opens its taps in the host's network namespace. The guest must not send a frame
-// until the taps have moved into the VPC's namespace, behind its firewall rules.
+// The guest starts paused. QEMU can open a tap only in the host's network namespace, where no firewall filters it. The
+// guest must not send a frame until its taps have moved into the VPC's namespace, which has the firewall rules.
 func planStart(want *agentpb.Boot, o Observed) []Step {
 	if why, over := startFailure(o); over {
 		return planEnd(o, Ending{Cause: CauseFailed, Code: "Server.InternalError", Message: "Server.InternalError: " + why})
@@ -347,7 +352,8 @@ func planStart(want *agentpb.Boot, o Observed) []Step {
 	r, g := o.Record, o.Guest
 	if failed := r.Starts + r.Delays; failed > 0 && (g == nil || g.State == hypervisor.Ended) {
 		pause := backoff.Between(o.Limits.StartBackoff, 16*o.Limits.StartBackoff).After(failed)
-		// The failure's own events wake the loop at once, so the wait is explicit.
+		// A failed start causes hypervisor events, which trigger a new plan at once. Without this wait, the retry would
+		// be immediate.
 		if left := r.StartTried.Add(pause).Sub(o.Now); left > 0 {
 			steps = append(steps, Step{Op: OpWait, After: left, Why: "before starting it again"})
 		}
@@ -434,8 +440,8 @@ func startFailure(o Observed) (string, bool) {
 	return "", false
 }
 
-// planRunning plans for a guest that is running or was about to be resumed: reboots, device changes, and recovery from
-// disk errors.
+// planRunning plans reboots, device changes and recovery from disk errors. It is for a guest that is running, or whose
+// first resume has at least begun.
 func planRunning(want *agentpb.Boot, o Observed) []Step {
 	r, g := o.Record, o.Guest
 	switch {
@@ -456,8 +462,8 @@ func planRunning(want *agentpb.Boot, o Observed) []Step {
 	}
 }
 
-// planReboot plans a reboot if the assignment's reboot count is ahead of the record's. One reboot satisfies all pending
-// requests. A guest that does not reboot in time is reset.
+// planReboot plans a reboot if the assignment counts more requested reboots than the record counts completed reboots.
+// One reboot satisfies all pending requests. A guest that does not reboot in time is reset.
 func planReboot(want *agentpb.Boot, o Observed) []Step {
 	r, n := o.Record, want.GetRebootCount()
 	if n <= r.RebootsDone {

@@ -9,8 +9,9 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// nicsKey returns a string that identifies the set of interfaces that should carry traffic. When it changes, the
-// network must be applied again.
+// nicsKey returns a string that identifies the set of network interfaces that should carry traffic. When it changes,
+// the host's network must be set up again. want is the assignment: the state that the control plane wants the guest to
+// have.
 func nicsKey(want *agentpb.Boot) string {
 	var ids []string
 	for _, i := range want.GetInterfaces() {
@@ -22,12 +23,12 @@ func nicsKey(want *agentpb.Boot) string {
 	return "nics " + strings.Join(ids, " ")
 }
 
-// CarriesTraffic reports whether an assigned interface should carry traffic. In a normal detach, it does until the
-// guest releases it. Only a forced detach cuts it off earlier.
+// CarriesTraffic reports whether an assigned interface should carry traffic. An interface that is being detached
+// normally keeps its traffic until the guest releases it. Only a forced detach cuts it off earlier.
 func CarriesTraffic(i *agentpb.Interface) bool { return i.GetDetach() != agentpb.Interface_FORCED }
 
-// detachOf returns the detach mode that the assignment gives a device. A device that is missing from the assignment
-// counts as a normal detach: the control plane has forgotten it, and only the cleanup remains.
+// detachOf returns whether the assignment detaches a device, and whether by force. A device that is missing from the
+// assignment counts as a normal detach: the control plane has forgotten it, and only the cleanup remains.
 func detachOf(want *agentpb.Boot, id string) agentpb.Interface_Detach {
 	for _, a := range assignedDevices(want) {
 		if a.id == id {
@@ -51,7 +52,7 @@ func (o *Observed) attachments(want *agentpb.Boot) []*agentpb.AttachmentStatus {
 		at := o.deviceState(a.key)
 		state := agentpb.AttachmentStatus_ATTACHED
 		switch {
-		// An interface's link is up only after its firewall rules are in place.
+		// Attached: the guest runs, and the device works and is not being unplugged.
 		case a.detach == agentpb.Interface_NO && there && d.unplugProgress().Leaving.IsZero() && r.Resumed && at == hypervisor.Up:
 		case a.detach != agentpb.Interface_NO && !there && at == hypervisor.Gone && o.Taps[a.id] == TapAbsent,
 			a.detach == agentpb.Interface_FORCED && there && !d.unplugProgress().Cut.IsZero():
@@ -74,7 +75,8 @@ func (o *Observed) deviceState(key string) hypervisor.DeviceState {
 	return max(o.Guest.NICs[key], o.Guest.Disks[key])
 }
 
-// recordDevice returns the step that adds a device to the record, and updates o to the state after that step.
+// recordDevice returns the step that adds a device to the record, which is the guest's state on this host's disk. It
+// also updates o to the state after that step.
 func (o *Observed) recordDevice(d device) Step {
 	r := *o.Record
 	r.put(d)
@@ -115,7 +117,8 @@ func (o *Observed) syncDevices(want *agentpb.Boot) []Step {
 	return append(steps, recordInOrder(o, wanted.Disks, func(r *Record) []Disk { return r.Disks })...)
 }
 
-// recordInOrder moves each wanted device to the end of the record's list, until the list equals wanted.
+// recordInOrder returns the steps that make the record's list of devices, which have returns, equal to wanted.
+// Recording a device puts it at the end of the list, so recording each in turn also corrects the order.
 func recordInOrder[D device](o *Observed, wanted []D, have func(*Record) []D) []Step {
 	var steps []Step
 	for _, d := range wanted {
@@ -131,7 +134,8 @@ func sameDevices[D device](a, b []D) bool {
 	return slices.EqualFunc(a, b, func(a, b D) bool { return a.id() == b.id() })
 }
 
-// cleanUpDevice returns the steps that remove a device's tap and record entry, once the guest no longer has the device.
+// cleanUpDevice returns the steps for a device that has left the guest: they delete its tap (the host's end of a
+// network interface), if it has one, and its entry in the record.
 func (o *Observed) cleanUpDevice(d device) []Step {
 	var steps []Step
 	if o.Taps[d.id()] != TapAbsent {
@@ -140,8 +144,8 @@ func (o *Observed) cleanUpDevice(d device) []Step {
 	return append(steps, o.forgetDevice(d))
 }
 
-// planHotplug plugs and unplugs devices until a running guest has exactly its assigned devices. A device that has to
-// wait does not delay the others.
+// planHotplug returns the steps that plug and unplug devices until a running guest has exactly its assigned devices. A
+// device that has to wait does not delay the others.
 func planHotplug(want *agentpb.Boot, o Observed) []Step {
 	wanted := newRecord(want, o.Now, o.TapName).devices()
 	had := o.Record.devices()
@@ -198,8 +202,8 @@ func planHotplug(want *agentpb.Boot, o Observed) []Step {
 	return mergePlans(steps, waits)
 }
 
-// planPlugNIC hot-plugs a network interface into a running guest. The link comes up only after the tap (the host's end
-// of the interface) is in its VPC, where the firewall filters its packets.
+// planPlugNIC returns the steps that hot-plug a network interface into a running guest. The guest sees the link come up
+// only after the tap is in its VPC's network namespace, where the firewall filters its packets.
 func planPlugNIC(o *Observed, n NIC) []Step {
 	epoch := o.Record.Epoch
 	at, tap := o.deviceState(n.MAC), o.Taps[n.ID]
@@ -214,7 +218,8 @@ func planPlugNIC(o *Observed, n NIC) []Step {
 		lost := step(OpUnplug)
 		lost.Why = lostTap
 		return []Step{lost}
-	// Left by a crashed agent or by a guest that ejected the device; QEMU needs the tap in the host's namespace.
+	// The tap was left behind by an agent that crashed, or by a guest that ejected the device. It is recreated, because
+	// QEMU can open a tap only in the host's network namespace.
 	case at == hypervisor.Gone && tap == TapAttached:
 		steps, tap = append(steps, step(OpDeleteTap)), TapAbsent
 	}
@@ -233,15 +238,16 @@ func planPlugNIC(o *Observed, n NIC) []Step {
 		steps = append(steps, step(OpAttachTap))
 	}
 
-	if at == hypervisor.Up { // the link is already up; someone had only moved the tap
+	if at == hypervisor.Up { // the tap had only been moved out of its VPC, and the guest's link stayed up
 		return steps
 	}
 	return append(steps, step(OpLinkUp))
 }
 
+// reasonTapDeleted is the reason for unplugging an interface that must be plugged in again with a new tap.
 const lostTap = "its tap was deleted"
 
-// impaired returns a message for the user if a running guest has lost an interface's tap, or else "".
+// impairment returns a message for the user if a running guest has lost an interface's tap, or else "".
 func (r *Record) impaired() string {
 	if r.Ended != nil {
 		return ""
@@ -255,9 +261,10 @@ func (r *Record) impaired() string {
 	return ""
 }
 
-// planUnplug removes a device from a running guest. A hot unplug needs the guest's cooperation, so the request is
-// repeated until the guest releases the device. With force, the device is cut off after a short wait: the interface's
-// traffic is blocked, or the volume's file is closed. The guest may then still list the device, but cannot use it.
+// planUnplug returns the steps that remove a device from a running guest. A hot unplug needs the guest's cooperation,
+// so the request is repeated until the guest releases the device. With force, the device is cut off after a short wait:
+// the interface's traffic is blocked, or the volume's file is closed. The guest may then still list the device, but
+// cannot use it.
 func planUnplug(o *Observed, d device, force bool) []Step {
 	epoch, p := o.Record.Epoch, d.unplugProgress()
 	after := o.cleanUpDevice(d) // the tap is deleted last, because QEMU has it open
@@ -267,7 +274,8 @@ func planUnplug(o *Observed, d device, force bool) []Step {
 
 	wait := Step{Op: OpWait, After: o.Limits.Poll, Why: "for the guest to release " + d.id()}
 	again := o.Limits.RetryInterval
-	if !p.Leaving.IsZero() && o.Now.Sub(p.Leaving) >= o.Limits.Unplug { // overdue
+	// The guest is overdue: record that once, and ask less often.
+	if !p.Leaving.IsZero() && o.Now.Sub(p.Leaving) >= o.Limits.Unplug {
 		wait.Why += fmt.Sprintf(": not released within %v", o.Limits.Unplug)
 		wait.After, again = o.Limits.RetryInterval, o.Limits.Unplug
 		if p.Stuck.IsZero() {

@@ -7,8 +7,9 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// planStop plans a requested stop. It hibernates the guest or presses its power button, and destroys a guest that does
-// not power off in time. A forced stop destroys the guest at once.
+// planStop plans the stop that want, the control plane's assignment to this host, requests. It hibernates the guest
+// (saves its memory to disk) or presses its power button, and destroys a guest that does not power off in time. A
+// forced stop destroys the guest at once.
 func planStop(want *agentpb.Boot, o Observed) []Step {
 	r, g := o.Record, o.Guest
 	asked := r.requestedEnding()
@@ -49,10 +50,11 @@ func planStop(want *agentpb.Boot, o Observed) []Step {
 	return append([]Step{wait}, planEnd(o.withGuestEnded(), asked)...)
 }
 
-// hibernated is the ending of a guest whose memory was saved. The control plane recognizes it by its code.
+// hibernatedEnding is the reported reason for the end of a guest whose memory was saved. The control plane recognizes
+// hibernation by its Code.
 var hibernated = Ending{Cause: CauseAsked, Code: "Client.UserInitiatedHibernate"}
 
-// requestedEnding returns the ending of a guest whose stop was requested.
+// requestedEnding returns the reason to report for the end of a guest whose stop was requested.
 func (r *Record) requestedEnding() Ending {
 	switch {
 	case r.Saved:
@@ -74,16 +76,17 @@ func (o Observed) withGuestEnded() Observed {
 	return o
 }
 
-// planEnd returns the steps that record a boot's end and then clean up.
+// planEnd returns the steps that save e as the reason why a boot (one run of an instance) has ended, and then clean up.
 func planEnd(o Observed, e Ending) []Step {
 	return append([]Step{{Op: OpRecordEnd, Epoch: o.Record.Epoch, Ending: e}}, planCleanup(o)...)
 }
 
-// planCleanup returns the steps that remove an ended boot's guest, taps and leftover files.
+// planCleanup returns the steps that remove what an ended boot leaves on the host: its guest in the hypervisor, its tap
+// network devices, and volume files that a migration has made obsolete.
 func planCleanup(o Observed) []Step { return planCleanupFor(nil, o) }
 
-// planCleanupFor is planCleanup with the assignment, which may be nil. After a migration, the assignment determines
-// when the source may remove its volume files.
+// planCleanupFor is like planCleanup, but also takes the assignment, which may be nil. A host that a guest has migrated
+// away from keeps the volume files until the assignment confirms the migration.
 func planCleanupFor(want *agentpb.Boot, o Observed) []Step {
 	r := o.Record
 	var steps []Step

@@ -25,14 +25,14 @@ const (
 	OpRecordArrival          Op = "arrive"  // destination: record that the guest now belongs to this host
 	OpMigrateOut             Op = "go"      // source: start copying the guest to the destination
 	OpCancelMigration        Op = "give-up" // source: cancel the attempt in progress
-	OpRecordMigrationFailure Op = "stay"    // source: record that the attempt is over and the guest stays here
+	OpRecordMigrationFailure Op = "stay"    // source: record that the attempt has failed or was cancelled, so the guest stays here
 	OpDestroySource          Op = "let-go"  // source: destroy the paused guest that a completed migration leaves behind
 	OpDropVolumes            Op = "drop"    // either host: remove the files of volumes that belong to the other host
 )
 
-// planIncoming plans the destination's side of a live migration. It prepares the host and then waits. The guest is
-// resumed only once the assignment no longer names a source, which means that the source will never run the guest
-// again.
+// planIncoming plans the destination's side of a live migration. It prepares the host and then waits. want is the
+// assignment, the state that the control plane wants. The guest is resumed only after the handover: when want stops
+// naming a source host, which means that the source will never run the guest again.
 func planIncoming(want *agentpb.Boot, o Observed) []Step {
 	r, g := o.Record, o.Guest
 	step := func(op Op) Step { return Step{Op: op, Epoch: r.Epoch} }
@@ -65,7 +65,8 @@ func planIncoming(want *agentpb.Boot, o Observed) []Step {
 		steps = append(steps, step(OpApplyNetwork))
 	}
 
-	// QEMU can open only a tap in the host's network namespace, so a tap that is already in its VPC is recreated.
+	// QEMU can open a tap (the host's end of a guest's network interface) only in the host's network namespace. A tap
+	// that has already moved to its VPC's namespace is therefore recreated.
 	for _, n := range r.NICs {
 		if o.Taps[n.ID] == TapAttached {
 			steps = append(steps, Step{Op: OpDeleteTap, Epoch: r.Epoch, NIC: n})
@@ -81,21 +82,21 @@ func planIncoming(want *agentpb.Boot, o Observed) []Step {
 	return append(steps, Step{Op: OpWait, After: o.Limits.Poll, Why: "for the guest to arrive"})
 }
 
-// notArrived returns the ending of a destination's boot whose guest was never handed over.
+// notArrived returns the error that the destination reports if the migration fails before the handover.
 func notArrived(why string) Ending {
 	return Ending{Cause: CauseFailed, Code: "Server.MigrationFailed", Message: "Server.MigrationFailed: " +
 		"the guest did not reach the destination host: " + why}
 }
 
-// lostOnArrival returns the ending of a guest that was lost after the handover, when the source can no longer resume
-// it.
+// lostOnArrival returns the error that the destination reports if the guest is lost after the handover, when the source
+// can no longer resume it.
 func lostOnArrival(why string) Ending {
 	return Ending{Cause: CauseCrashed, Code: "Server.MigrationFailed", Message: "Server.MigrationFailed: " +
 		"the guest was lost after it migrated to the destination host: " + why}
 }
 
-// planAfterArrival connects and resumes a guest that has migrated to this host. The source has given the guest up for
-// good, so if the guest is lost here, the boot has crashed.
+// planAfterArrival returns the steps that connect a migrated guest to this host's network and resume it. The source has
+// given the guest up for good, so a guest that is lost here counts as crashed.
 //
 // An interface that was force-detached during the migration is skipped, because the network no longer includes it. It
 // is unplugged once the guest runs.
@@ -145,7 +146,7 @@ func planOutgoing(want *agentpb.Boot, o Observed) ([]Step, bool) {
 
 	switch o.Migration {
 	case MigrationCompleted:
-		// The end is saved first, so that this host never resumes the guest, even after a crash.
+		// The guest's end on this host is saved first, so that this host never resumes the guest, even after a crash.
 		return append([]Step{{Op: OpRecordEnd, Epoch: r.Epoch, Ending: Ending{Cause: CauseMoved}}, {Op: OpDestroySource, Epoch: r.Epoch}}, planCleanup(o)...), true
 	case MigrationInProgress:
 		if !wanted && !o.MigrationCancelled {
@@ -158,7 +159,8 @@ func planOutgoing(want *agentpb.Boot, o Observed) ([]Step, bool) {
 		return nil, false
 	}
 
-	// The record has the epoch of the last attempt that began (Going), and of the last attempt that failed (Stays).
+	// Attempts have increasing numbers (epochs). Going is the last attempt that began, and Stays is the last that
+	// failed, so an attempt is unresolved while Going is higher.
 	begun := r.Going > r.Stays
 	if !begun && (to == nil || to.GetEpoch() <= r.Stays) {
 		return nil, false
@@ -190,9 +192,9 @@ func migrationFailureStep(to *agentpb.To, r *Record, o Observed) Step {
 	return s
 }
 
-// planDropVolumes removes the volume files that a migration leaves behind. The source removes its files once the
-// control plane has confirmed the migration. The destination removes its files if the guest never arrived. Files on
-// shared storage are kept.
+// planDropVolumes returns the steps that remove the volume files that a migration leaves behind. The source removes its
+// files once the control plane has confirmed the migration. The destination removes its files if the guest never
+// arrived. Files on shared storage are kept.
 func planDropVolumes(want *agentpb.Boot, o Observed) []Step {
 	r := o.Record
 	switch {

@@ -7,15 +7,15 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// The phases of a boot, as reported in BootStatus.phase. They equal the control plane's model.Phase, which host code
-// may not import.
+// The phases of a boot, which is one run of an instance on one host, as reported in BootStatus.phase. They repeat the
+// values of the control plane's model.Phase, because host code may not import that package.
 const (
-	PhaseAssigned int32 = iota
-	PhasePreparing
-	PhaseRunning
-	PhaseStopping
-	PhaseEnded
-	PhaseReleased
+	PhaseAssigned  int32 = iota // the control plane has chosen the host, which has not reported on the boot yet
+	PhasePreparing              // the host is preparing and starting the guest
+	PhaseRunning                // the guest has been resumed
+	PhaseStopping               // the guest was asked to stop
+	PhaseEnded                  // the guest has ended or has failed to start; the cleanup remains
+	PhaseReleased               // the host has cleaned up
 )
 
 // The causes of a boot's end, as reported in BootStatus.cause. They equal model.EndCause.
@@ -24,34 +24,37 @@ const (
 	CausePoweroff = "poweroff" // the guest powered itself off
 	CauseCrashed  = "crashed"  // the guest ended unexpectedly
 	CauseFailed   = "failed"   // the guest could not be started
-	CauseFenced   = "fenced"   // the guest was killed because its host lost contact with the control plane
-	CauseMoved    = "moved"    // the guest migrated to another host
-	CauseHost     = "host"     // the host shut down or lost power
-	CauseOutside  = "outside"  // another program, such as virsh, shut the guest down
+	// The host killed the guest after it lost contact with the control plane, which may restart the guest elsewhere.
+	CauseFenced  = "fenced"
+	CauseMoved   = "moved"   // the guest migrated to another host
+	CauseHost    = "host"    // the host shut down or lost power
+	CauseOutside = "outside" // another program, such as virsh, shut the guest down
 )
 
-// The names of the events that a host adds to a boot's timeline.
+// The names of the events that a host adds to a boot's timeline, the history that it reports in BootStatus.steps.
 const (
-	StepImage          = "image-ready"
-	StepVolume         = "volume-ready"
-	StepNetwork        = "network-ready"
-	StepStarted        = "domain-started"
-	StepResumed        = "resumed"
-	StepReboot         = "rebooted"
-	StepInterfaceLost  = "interface-lost" // the interface's tap device was deleted, so the interface is unplugged and plugged in again
-	StepStopped        = "stopped"
-	StepReadyToReceive = "ready-to-receive"
-	StepArrived        = "arrived"
-	StepSent           = "sent"
+	StepImage   = "image-ready"    // the root volume's image is on the host
+	StepVolume  = "volume-ready"   // the volumes are on the host
+	StepNetwork = "network-ready"  // the guest's network is set up on the host
+	StepStarted = "domain-started" // the guest (a "domain" in libvirt) was created, and is still paused
+	StepResumed = "resumed"        // the guest began to run
+	StepReboot  = "rebooted"       // the guest rebooted
+	// The host's end of a network interface was deleted, so the interface is unplugged and plugged in again.
+	StepInterfaceLost  = "interface-lost"
+	StepStopped        = "stopped"          // the boot ended, for any cause
+	StepReadyToReceive = "ready-to-receive" // the destination of a live migration is ready for the guest
+	StepArrived        = "arrived"          // a migrated guest was handed over to this host
+	StepSent           = "sent"             // the guest migrated to another host
 
-	StepSaved       = "memory-saved"
-	StepRestored    = "memory-restored"
-	StepNotRestored = "memory-not-restored" // the guest boots instead
+	StepSaved       = "memory-saved"        // the guest's memory was written to disk, for hibernation
+	StepRestored    = "memory-restored"     // the guest was started from saved memory
+	StepNotRestored = "memory-not-restored" // the saved memory could not be used, so the guest boots instead
 
-	StepWatchdog = "watchdog-reset" // equals model.StepWatchdogReset
+	StepWatchdog = "watchdog-reset" // the virtual watchdog timer reset a hung guest; equals model.StepWatchdogReset
 )
 
-// The hot-plug events of a device. In the timeline, they have the prefix "interface-" or "disk-".
+// The timeline events of adding a device to a running guest or removing it. They get the prefix "interface-" or
+// "disk-".
 const (
 	devicePlugged   = "plugged"
 	deviceUnplugged = "unplugged"
@@ -59,7 +62,7 @@ const (
 	deviceCutOff    = "cut-off"      // the device was force-detached before the guest released it
 )
 
-// markDevice adds a device's hot-plug event to the timeline.
+// setDeviceEvent adds a device's hot-plug event to the timeline.
 func (r *Record) markDevice(d device, what string, at time.Time) {
 	kind := "interface-"
 	if _, disk := d.(Disk); disk {
@@ -73,30 +76,31 @@ func (r *Record) markDevice(d device, what string, at time.Time) {
 // directory.
 type Record struct {
 	Instance string    `json:"instance"`
-	Epoch    int64     `json:"epoch"`    // numbers the boots of an instance
-	Accepted time.Time `json:"accepted"` // when this host accepted the assignment
-	NICs     []NIC     `json:"nics,omitempty"`
+	Epoch    int64     `json:"epoch"`            // the boot's number, which grows with each boot of the instance
+	Accepted time.Time `json:"accepted"`         // when this host accepted the assignment, the control plane's order to run the boot
+	NICs     []NIC     `json:"nics,omitempty"`   // the guest's network interfaces
 	Disks    []Disk    `json:"disks,omitempty"`  // all disks except the root disk
 	Volume   string    `json:"volume,omitempty"` // the root volume's ID; empty once its file was removed from this host
-	// HostRun is the value of the function HostRun when the boot was last seen alive. A different value means that the
+	// HostRun identifies the host's uptime period in which the boot was last seen alive. If the current ID differs, the
 	// host has restarted since. It is empty in the records of older releases.
 	HostRun string `json:"host_run,omitempty"`
 
-	// Resuming is saved before the guest, which starts paused, is first resumed. If it is not set, an ended guest never
-	// ran an instruction and may be started again. If it is set, the guest must not be started again.
+	// Resuming means that the guest may have run. A guest is created paused, and Resuming is saved just before it is
+	// first resumed. A guest that ends before then has run no instruction, and may be started again. A guest that ends
+	// later must not be.
 	Resuming bool `json:"resuming,omitempty"`
 	// Stopwatch measures the guest's run time, and is saved with Resuming. It is zero for a guest that an older release
 	// started.
 	Stopwatch Stopwatch `json:"stopwatch,omitzero"`
 	// Resumed is saved once the guest was seen running.
 	Resumed bool `json:"resumed,omitempty"`
-	// Guarded means that the guest is marked for the guardian, the process that kills marked guests if the host loses
-	// contact with the control plane. GuardRound is the version of the assignment's Guard setting that Guarded
-	// reflects.
+	// Guarded means that the guest is registered with the guardian, the process that kills registered guests if the
+	// host loses contact with the control plane. The control plane can turn that on and off, and numbers each change.
+	// GuardRound is the number of the last change that this host has applied.
 	Guarded    bool  `json:"guarded,omitempty"`
 	GuardRound int64 `json:"guard_round,omitempty"`
-	// Delays counts the starts that failed for a temporary reason, and Starts counts the other failed starts.
-	// StartTried and StartError are the time and the error of the last failure.
+	// Starts counts the failed attempts to start the guest, except those that failed for a temporary reason, which
+	// Delays counts. StartTried and StartError are the time and the error of the last failure.
 	Starts     int       `json:"starts,omitempty"`
 	Delays     int       `json:"delays,omitempty"`
 	StartTried time.Time `json:"start_tried,omitzero"`
@@ -108,7 +112,7 @@ type Record struct {
 	RebootAsked time.Time `json:"reboot_asked,omitzero"`
 	// Reboots counts all observed reboots, including those that the guest initiated.
 	Reboots int `json:"reboots,omitempty"`
-	// WatchdogResets counts the reboots that the watchdog was seen to cause.
+	// WatchdogResets counts how often the guest's virtual watchdog timer was seen to reset it because it hung.
 	WatchdogResets int `json:"watchdog_resets,omitempty"`
 	// Panics counts the kernel panics that were seen.
 	Panics int `json:"panics,omitempty"`
@@ -130,24 +134,22 @@ type Record struct {
 	Incoming *IncomingMigration `json:"coming,omitempty"`
 	Arrived  time.Time          `json:"arrived,omitzero"`
 	// These fields describe migrations away from this host. Each attempt is identified by the epoch that the guest
-	// would have on the destination, and is never repeated. Going is the last attempt, and is saved before the attempt
-	// begins. GoingShared means that both hosts share the volumes' storage. Stays is the last attempt that failed or
-	// was cancelled, and StaysWhy is the reason. An attempt is unresolved while Going > Stays.
-	Going       int64  `json:"going,omitempty"`
-	GoingShared bool   `json:"going_shared,omitempty"`
-	Stays       int64  `json:"stays,omitempty"`
-	StaysWhy    string `json:"stays_why,omitempty"`
+	// would have on the destination, and is never repeated. An attempt is unresolved while Going > Stays.
+	Going       int64  `json:"going,omitempty"`        // the last attempt; saved before the attempt begins
+	GoingShared bool   `json:"going_shared,omitempty"` // in that attempt, both hosts share the volumes' storage
+	Stays       int64  `json:"stays,omitempty"`        // the last attempt that failed or was cancelled, so that the guest stayed here
+	StaysWhy    string `json:"stays_why,omitempty"`    // why that attempt failed
 
 	// Interrupted means that a shutdown or power failure of the host ended the guest, and that the host may restart the
 	// guest without the control plane.
 	Interrupted bool `json:"interrupted,omitempty"`
-	// Ended is saved before any cleanup begins, and Released when the cleanup is complete.
+	// Ended is why the boot ended, and is saved before any cleanup begins. Released is when the cleanup was complete.
 	Ended    *Ending   `json:"ended,omitempty"`
 	Released time.Time `json:"released,omitzero"`
 	// Ran is how long the guest ran, or 0 if that is unknown. It is saved with Interrupted and Ended.
 	Ran time.Duration `json:"ran,omitempty"`
 
-	Timeline []TimelineEvent `json:"timeline,omitempty"`
+	Timeline []TimelineEvent `json:"timeline,omitempty"` // the boot's history, for the user; one event per name
 }
 
 // IncomingMigration identifies the source of a live migration: the host, and the guest's epoch there.
@@ -159,9 +161,9 @@ type IncomingMigration struct {
 
 // Ending is why a boot ended.
 type Ending struct {
-	Cause   string    `json:"cause"`
-	Code    string    `json:"code,omitempty"`
-	Message string    `json:"message,omitempty"`
+	Cause   string    `json:"cause"`             // one of the Cause constants
+	Code    string    `json:"code,omitempty"`    // EC2's reason code, such as Server.InternalError
+	Message string    `json:"message,omitempty"` // an explanation for the user
 	At      time.Time `json:"at"`
 }
 
@@ -172,7 +174,7 @@ type TimelineEvent struct {
 	Detail string    `json:"detail,omitempty"`
 }
 
-// mark adds an event to the timeline, or replaces the event with the same name.
+// setEvent adds an event to the timeline, or replaces the event with the same name.
 func (r *Record) mark(name string, at time.Time, detail string) {
 	for i := range r.Timeline {
 		if r.Timeline[i].Name == name {
@@ -184,8 +186,8 @@ func (r *Record) mark(name string, at time.Time, detail string) {
 	r.Timeline = append(r.Timeline, TimelineEvent{name, at, detail})
 }
 
-// markOnce adds an event unless the timeline already has it, so a step that is repeated after an agent restart keeps
-// its first time.
+// setEventOnce adds an event unless the timeline already has it, so a step that is repeated after an agent restart
+// keeps its first time.
 func (r *Record) markOnce(name string, at time.Time, detail string) {
 	if !r.hasEvent(name) {
 		r.mark(name, at, detail)

@@ -10,7 +10,8 @@ import (
 	"path/filepath"
 )
 
-// Records stores the boot records of a host's instances.
+// Records stores one Record for each instance on this host: what the host must remember about the instance's latest
+// run.
 type Records interface {
 	// Make creates an instance's directory, before its first record is saved.
 	Make(instance string) error
@@ -31,6 +32,7 @@ type fileRecords struct {
 	log      *slog.Logger
 }
 
+// recordFile is the name of the record's file in an instance's directory.
 const recordFile = "boot.json"
 
 // Make implements Records.
@@ -103,6 +105,7 @@ func (f *fileRecords) Instances() ([]string, error) {
 	return out, nil
 }
 
+// sync makes the creation or removal of an instance's directory durable, unless f is volatile.
 func (f *fileRecords) sync() error {
 	if f.volatile {
 		return nil

@@ -9,7 +9,8 @@ import (
 
 // Offline says whether a host that has rebooted may restart a guest without asking a server of the control plane.
 type Offline struct {
-	// Allowed is false for a guest that could run on another host by now, or that needs a server to start.
+	// Allowed means that the host may restart the guest by itself. It is false for a guest that could run on another
+	// host by now, or that cannot start without a server.
 	Allowed bool
 	// ServerAnswers means that a server is reachable, so the restart is left to the server.
 	ServerAnswers bool
@@ -17,13 +18,13 @@ type Offline struct {
 	Wait time.Duration
 }
 
-// The steps of a restart without a server.
+// The steps by which a host restarts a guest when no server is reachable.
 const (
-	OpRecordInterruption Op = "interrupt" // record that the host's shutdown has ended the guest
-	OpRestart            Op = "restart"   // reset the record, so that the same epoch is launched again
+	OpRecordInterruption Op = "interrupt" // save that the host's shutdown has ended the guest
+	OpRestart            Op = "restart"   // reset the guest's saved state, so that the next plan starts it again
 )
 
-// StepRestarted is the timeline event of a boot that its host restarted without a server.
+// StepRestarted names the event, in an instance's timeline, of its host restarting it without a server.
 const StepRestarted = "restarted-without-server"
 
 // planAfterEnd plans for a guest that ran and has ended. Usually it records the end. If the host's shutdown ended the
@@ -34,8 +35,8 @@ func planAfterEnd(want *agentpb.Boot, o Observed) []Step {
 		return planEnd(o, ending)
 	}
 
-	// The end is not reported during a shutdown. Otherwise the server would withdraw the assignment, which the host
-	// needs if it comes back before the server does.
+	// While the host shuts down, the guest's end is not reported. A server that learned of it would withdraw the order
+	// to run the guest. The host needs that order to restart the guest if it comes back before the server does.
 	var steps []Step
 	if !r.Interrupted {
 		steps = append(steps, Step{Op: OpRecordInterruption, Epoch: r.Epoch})
@@ -63,8 +64,9 @@ func (t *task) recordInterruption() error {
 	return nil
 }
 
-// restart resets the record so that the guest is launched again. The epoch stays the same, so the servers need not be
-// told, and the guest keeps running when they return.
+// prepareRestart empties the guest's temporary disks and resets its saved state, so that the next plan starts it again.
+// The epoch, which numbers an instance's runs, stays the same. The servers therefore see the run that they had ordered
+// when they return, and leave it running.
 func (t *task) restart() error {
 	if err := os.RemoveAll(t.storeDir()); err != nil {
 		return err
@@ -76,7 +78,8 @@ func (t *task) restart() error {
 	old, r := t.o.Record, newRecord(t.want, t.at, t.TapName)
 	r.HostRun, r.Ran = t.o.HostRun, old.Ran
 	r.Going, r.Stays, r.StaysWhy = old.Going, old.Stays, old.StaysWhy
-	r.Guarded, r.GuardRound = old.Guarded, old.GuardRound // the servers may still count on the guardian
+	// The servers may still rely on the guest being killed if this host is cut off.
+	r.Guarded, r.GuardRound = old.Guarded, old.GuardRound
 	r.mark(StepRestarted, t.at, "")
 	t.o.Record = r
 	t.log().Warn("no server answers; starting a guest that ran before the host restarted", "instance_id", t.instance, "boot", r.Epoch)

@@ -12,27 +12,28 @@ import (
 )
 
 const (
+	// runTimesFile, in the data directory, stores how long each guest has run so far.
 	runTimesFile = "run-times.json"
-	// saveEvery is how often run times are saved. A power failure loses at most this much run time, plus the time
-	// between two observations.
+	// saveEvery is how often run times are saved. After a power failure, a guest's saved run time is too short by at
+	// most this interval, plus the time between two checks of the guest.
 	saveEvery = 10 * time.Second
 	// maxUnobserved is the longest time that a guest is assumed to have run after it was last seen.
 	maxUnobserved = 15 * time.Second
 )
 
-// Stopwatch records the host's uptime when a guest was first resumed. Unlike the wall clock, uptime cannot be set. It
-// is valid only until the host restarts, which changes HostRun.
+// Stopwatch measures how long a guest has run. It uses the host's uptime, which unlike the wall clock cannot be set. It
+// is therefore valid only until the host restarts.
 type Stopwatch struct {
-	HostRun string        `json:"host_run"`
-	Uptime  time.Duration `json:"uptime"`
+	HostRun string        `json:"host_run"` // an ID that changes whenever the host restarts
+	Uptime  time.Duration `json:"uptime"`   // the host's uptime when the guest began to run
 }
 
 // A runTimeSample is how long a guest had run when it was last seen.
 type runTimeSample struct {
-	Epoch int64         `json:"epoch"`
+	Epoch int64         `json:"epoch"` // which run of the instance the sample belongs to
 	Ran   time.Duration `json:"ran"`
-	// Unknown is set for a guest that survived a restart of the host, for example because libvirt saved and restored
-	// it.
+	// Unknown means that Ran is invalid, because the host's uptime began again while the guest survived. That happens
+	// if libvirt saves and restores the guest across a reboot of the host.
 	Unknown bool `json:"unknown,omitempty"`
 }
 
@@ -41,10 +42,10 @@ type runTimeSample struct {
 type runTimeSamples struct {
 	mu         sync.Mutex
 	byInstance map[string]runTimeSample // nil until the file is read
-	changed    bool
+	changed    bool                     // since the file was last written
 }
 
-// withSamples calls fn with the lock held. It loads the samples from their file on first use.
+// withSamples calls fn with the samples, while it holds their lock. It loads them from their file on first use.
 func (e *Executor) withSamples(fn func(s *runTimeSamples)) {
 	s := &e.samples
 	s.mu.Lock()
@@ -66,7 +67,7 @@ func (e *Executor) withSamples(fn func(s *runTimeSamples)) {
 	fn(s)
 }
 
-// startStopwatch returns a stopwatch that starts now, or the zero value if Uptime is nil.
+// startStopwatch returns a stopwatch that starts now, or the zero value if the executor has no uptime clock.
 func (e *Executor) startStopwatch() Stopwatch {
 	if e.Uptime == nil {
 		return Stopwatch{}
@@ -91,8 +92,8 @@ func (e *Executor) sampleRunTime(r *Record) {
 	})
 }
 
-// SawProcess notes that an instance's QEMU process still exists. It keeps the run time current while the hypervisor is
-// unreachable.
+// SawProcess updates the run time of an instance whose QEMU process was just seen. This keeps the run time current
+// while the hypervisor's API is unreachable.
 func (e *Executor) SawProcess(instance string) {
 	if r, err := e.load(instance); err == nil && r != nil && r.Ended == nil {
 		e.sampleRunTime(r)
@@ -102,7 +103,9 @@ func (e *Executor) SawProcess(instance string) {
 // runTime returns how long an ended guest ran, or 0 if that is unknown.
 func (e *Executor) runTime(r *Record) time.Duration {
 	if r.Incoming != nil && !r.Resuming {
-		return time.Nanosecond // the guest never ran here; with 0 (unknown), the control plane would charge from the handover
+		// A migrating guest that never ran here; 0 would mean unknown, and the control plane would then estimate a run
+		// time.
+		return time.Nanosecond
 	}
 	if r.Stopwatch == (Stopwatch{}) {
 		return 0
@@ -124,7 +127,7 @@ func (e *Executor) runTime(r *Record) time.Duration {
 	return max(last.Ran, time.Nanosecond)
 }
 
-// forgetSample removes an instance's sample, once the final run time is in the record.
+// forgetSample removes an instance's sample, once the final run time is in the instance's Record.
 func (e *Executor) forgetSample(instance string) {
 	e.withSamples(func(s *runTimeSamples) {
 		if _, ok := s.byInstance[instance]; ok {
@@ -153,6 +156,7 @@ func (e *Executor) SaveRunTimes(ctx context.Context) {
 	}
 }
 
+// saveSamples writes the samples to their file, if they have changed.
 func (e *Executor) saveSamples() (err error) {
 	var data []byte
 	e.withSamples(func(s *runTimeSamples) {

@@ -7,9 +7,9 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// consoleLabel is the SELinux label of directories that hold console logs. virtlogd, libvirt's logging daemon, writes
-// these logs, and its policy lets it write below /var/lib only to files with this label. A new file inherits its
-// directory's label.
+// consoleLabel is the SELinux label (security context) of directories that hold console logs. These logs are written by
+// virtlogd, libvirt's logging daemon. Below /var/lib, SELinux lets that daemon write only to files with this label. A
+// new file inherits its directory's label.
 const consoleLabel = "system_u:object_r:virt_log_t:s0"
 
 // selinuxEnabled reports whether SELinux is enabled in the kernel.

@@ -9,19 +9,20 @@ import (
 	"github.com/micacloud/mica/hostagent/storage/simdisk"
 )
 
-// Simulated returns a Records that is stored on a simulated host's disk.
+// SimulatedRecords returns a store of Records, the saved states of instances, on a simulated host's disk.
 func Simulated(disk *simdisk.Disk) Records {
 	return &simulated{disk: disk, known: map[string]*Record{}}
 }
 
-// simulated implements Records. It caches the saved records in memory, because every step begins by loading a record.
+// simulatedRecords implements Records on a simulated disk. It caches the decoded records, because the agent loads an
+// instance's record before every action on it.
 type simulated struct {
 	disk  *simdisk.Disk
 	mu    sync.Mutex
-	known map[string]*Record
+	known map[string]*Record // the cache, by instance ID
 }
 
-// Make implements Records.
+// Make does nothing, because a simulated disk has no directories.
 func (*simulated) Make(string) error { return nil }
 
 // Load implements Records.

@@ -12,14 +12,14 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// task has the state that the steps of one Reconcile call work on.
+// task has the state of one Reconcile call, which runs steps until an instance is as the control plane wants it.
 type task struct {
 	*Executor
-	o        *Observed
-	at       time.Time // the time of the observation
-	want     *agentpb.Boot
+	o        *Observed     // the instance's actual state; o.Record is the part that is saved on disk
+	at       time.Time     // the time of the observation
+	want     *agentpb.Boot // the assignment: the desired state of one run (boot) of the instance; nil if there is none
 	instance string
-	unsaved  bool // the record has changes that flush must save; only if Executor.Exclusive is set
+	unsaved  bool // the record has changes that flush must save; only on a simulated host
 }
 
 // do runs one step. Each change that it makes is either observable afterwards, or saved in the record before it is
@@ -74,7 +74,8 @@ func (t *task) do(ctx context.Context, s Step) error {
 		t.log().Info("destroying a guest", "instance_id", t.instance, "boot", s.Epoch, "why", s.Why)
 		return signal(hypervisor.Destroy)
 	case OpRecordEnd:
-		// A guest that the guardian killed, because the host was cut off, would otherwise look like a crash.
+		// The guardian process kills guests when their host loses contact with the control plane. Report such a kill as
+		// what it is, and not as a crash.
 		if couldBeFencing(s.Ending.Cause) && t.Guardian != nil && t.Guardian.Ended(t.instance, s.Epoch) {
 			s.Ending = Ending{Cause: CauseFenced, Code: "Server.HostLost", Message: "Server.HostLost: the host lost contact with the control " +
 				"plane, and its lease expired"}
@@ -110,13 +111,13 @@ func (t *task) do(ctx context.Context, s Step) error {
 	return fmt.Errorf("unknown step %q", s.Op)
 }
 
-// couldBeFencing reports whether an end with this cause may really be a kill by the guardian, which ends guests when
-// the host's lease expires.
+// couldBeGuardianKill reports whether a guest that seems to have ended for this cause may really have been killed by
+// the guardian, because the host lost contact with the control plane.
 func couldBeFencing(cause string) bool {
 	return cause == CauseCrashed || cause == CauseHost || cause == CauseOutside
 }
 
-// save writes the record, or defers that to flush if Executor.Exclusive is set.
+// save writes the record. On a simulated host (Executor.Exclusive), it leaves the writing to flush.
 func (t *task) save() error {
 	if t.Exclusive {
 		t.unsaved = true
@@ -133,13 +134,14 @@ func (t *task) flush() error {
 	return t.Executor.save(t.o.Record)
 }
 
-// accept creates the directories and the record for a new epoch.
+// accept creates the directories and the record for a newly assigned boot.
 func (t *task) accept() error {
 	if !t.Exclusive { // simulated guests have no sockets or files
 		if err := os.MkdirAll(filepath.Dir(t.ConsoleSocket(t.instance)), 0o711); err != nil {
 			return err
 		}
-		if t.o.Guest == nil { // a new guest gets an empty instance store; an existing guest is adopted with its data
+		// A new guest gets empty temporary disks (its instance store); a guest that already exists keeps their data.
+		if t.o.Guest == nil {
 			if err := os.RemoveAll(t.storeDir()); err != nil {
 				return err
 			}
@@ -195,8 +197,8 @@ func (t *task) addEvent(l *bootCache, name, detail string) {
 	l.pendingEvents = append(l.pendingEvents, TimelineEvent{name, at, detail})
 }
 
-// start starts the guest paused. It counts a failure in the record, so that the planner can back off and eventually
-// give up.
+// start creates the guest in the hypervisor, paused. It counts a failure in the record, so that later plans can back
+// off and eventually give up.
 func (t *task) start(ctx context.Context) error {
 	if err := t.guard(); err != nil {
 		return err
@@ -213,7 +215,7 @@ func (t *task) start(ctx context.Context) error {
 	err = t.launchWithDevices(ctx, spec)
 	switch {
 	case err == nil:
-		for _, d := range spec.Disks[:1+len(t.o.Record.Disks)] { // the volumes, without the instance store's disks
+		for _, d := range spec.Disks[:1+len(t.o.Record.Disks)] { // the volumes, without the temporary disks that follow them
 			t.rememberShape(volumeOf(d.Serial, t.want), d.Shape)
 		}
 		t.addEvent(t.cacheFor(t.instance, t.want.GetEpoch()), StepStarted, "paused")
@@ -234,12 +236,13 @@ func (t *task) start(ctx context.Context) error {
 // MaxDisks is how many volumes a running guest can have, including its root volume.
 const MaxDisks = 16
 
-// disks makes sure that the guest's initial volumes are on this host, and returns them with the root first. With fresh,
-// it first removes files left by an earlier migration attempt, because the incoming guest brings the content.
+// disks makes sure that the volumes with which the guest starts are on this host, and returns them with the root first.
+// With fresh, it first removes their files, which an earlier migration attempt may have left: the incoming migration
+// brings the content.
 func (t *task) disks(ctx context.Context, fresh bool) ([]hypervisor.Disk, error) {
 	var out []hypervisor.Disk
 	for _, d := range append([]Disk{{ID: t.want.GetRootVolume()}}, t.o.Record.Disks...) {
-		if fresh && !d.isCD() { // a CD is copied beforehand, which can take several attempts of this step
+		if fresh && !d.isCD() { // keep a CD's file: it is copied before the migration, and that copy may span several calls
 			if err := t.Volumes.Drop(ctx, d.ID); err != nil {
 				return nil, err
 			}
@@ -294,8 +297,9 @@ func (t *task) spec(ctx context.Context) (hypervisor.Spec, error) {
 	return WithHardware(spec, t.want.GetHardware()), nil
 }
 
-// resume lets the paused guest run. It saves Resuming first, because from then on the guest may have run and must never
-// be started again. Resumed is only set in memory, so it is reported at once and saved by the next step.
+// resume lets the paused guest run. It saves Record.Resuming first, because from then on the guest may have run, and
+// this boot must never be started again. It sets Record.Resumed without saving, so that the guest is reported as
+// running at once. The next step saves it.
 func (t *task) resume(ctx context.Context, s Step) error {
 	if err := t.guard(); err != nil {
 		return err
@@ -367,8 +371,8 @@ func (t *task) recordEnd(e Ending) error {
 	}
 
 	if r := t.o.Record; e.Cause == CauseFailed && !r.Resuming && r.Incoming == nil && r.Ended == nil {
-		// Remove the unused volumes before the end is reported, because the boot may then be retried on a host with the
-		// same storage.
+		// The guest never ran, so remove its volume files. That must precede the report of the end, because the boot
+		// may then be retried on another host that creates the same files on shared storage.
 		for _, v := range r.volumes() {
 			if err := t.Volumes.Abandon(v); err != nil {
 				t.log().Warn("cannot delete an unused volume", "instance_id", t.instance, "boot", r.Epoch, "volume", v, "err", err)

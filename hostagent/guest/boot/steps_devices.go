@@ -9,7 +9,8 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// deviceStep runs a step that acts on an interface or a disk.
+// deviceStep runs a step that acts on a guest's network interface or disk, and updates the record, the guest's state
+// that this host keeps on disk.
 func (t *task) deviceStep(ctx context.Context, s Step) error {
 	r, d := t.o.Record, s.device()
 	switch s.Op {
@@ -22,7 +23,8 @@ func (t *task) deviceStep(ctx context.Context, s Step) error {
 		r.remove(d)
 		delete(t.cacheFor(t.instance, t.want.GetEpoch()).fenced, d.id())
 	case OpPlug:
-		// An interface is plugged in with its link down, because its tap is not yet behind the firewall.
+		// An interface is plugged in with its link down, because its tap (the host's end of it) is not yet behind the
+		// firewall.
 		if _, nic := d.(NIC); nic {
 			return t.plug(ctx, s, hypervisor.Down)
 		}
@@ -43,8 +45,8 @@ func (t *task) deviceStep(ctx context.Context, s Step) error {
 		}
 		r.markDevice(d, devicePlugged, t.at)
 	case OpUnplug:
-		// The record is saved before the guest is asked. If the device is assigned again meanwhile, the unplug must
-		// still complete first.
+		// Save that the unplug has begun before asking the guest, because the request cannot be taken back. If the
+		// device is attached again meanwhile, the unplug must complete before the device is plugged in again.
 		p := r.unplugProgressOf(d)
 		if p.Leaving.IsZero() {
 			p.Leaving = t.at
@@ -58,8 +60,8 @@ func (t *task) deviceStep(ctx context.Context, s Step) error {
 		}
 		return t.plug(ctx, s, hypervisor.Gone)
 	case OpForceDetach:
-		// A disk is cut off by closing its file. An interface was already cut off when the network was applied without
-		// it.
+		// A disk is cut off by closing its file. An interface needs nothing here: an earlier step has set up the host's
+		// network without it, which blocks its traffic.
 		if _, disk := d.(Disk); disk {
 			if err := t.plug(ctx, s, hypervisor.Down); err != nil {
 				return err
@@ -75,7 +77,7 @@ func (t *task) deviceStep(ctx context.Context, s Step) error {
 	return t.save()
 }
 
-// markInterfaceLost records that a running guest has lost an interface because its tap was deleted.
+// recordInterfaceLost records that a running guest has lost an interface because its tap was deleted.
 func (t *task) markInterfaceLost(s Step) {
 	r := t.o.Record
 	for i := range r.NICs {
@@ -87,7 +89,7 @@ func (t *task) markInterfaceLost(s Step) {
 	}
 }
 
-// plug asks the hypervisor to bring the step's device to a state: plugged in and working (Up), plugged in but
+// setDeviceState asks the hypervisor to bring the step's device to a state: plugged in and working (Up), plugged in but
 // disconnected (Down), or unplugged (Gone).
 func (t *task) plug(ctx context.Context, s Step, want hypervisor.DeviceState) error {
 	var d hypervisor.Device = s.NIC.forGuest()
@@ -115,7 +117,7 @@ func (t *task) disk(ctx context.Context, d Disk) (hypervisor.Disk, error) {
 	return disk, err
 }
 
-// rememberShape caches the size and I/O limits that were applied to a volume, so that they are not applied again.
+// rememberShape caches the shape (size and I/O limits) that was applied to a volume, so that it is not applied again.
 func (t *task) rememberShape(volume string, shape hypervisor.Shape) {
 	l := t.cacheFor(t.instance, t.want.GetEpoch())
 	if l.shapes == nil {

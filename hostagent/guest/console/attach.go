@@ -19,18 +19,19 @@ var ErrNotRunning = errors.New("cannot open the console because the guest is not
 // ErrTooSlow ends a session whose reader did not keep up with the guest's output. A slow reader never blocks the guest.
 var ErrTooSlow = errors.New("the client is reading the console output too slowly")
 
-// backlog is how many bytes of output are buffered for a slow reader.
+// maxBacklog is how many bytes of output are buffered for a slow reader.
 const backlog = 256 << 10
 
-// serialConns has this process's open console connections, by socket path. QEMU serves only one client at a time, so
-// all sessions of a guest share one connection.
+// serialConns has this process's open console connections, by socket path, and serialConnsMu guards it. QEMU serves
+// only one client at a time, so all sessions of a guest share one connection.
 var (
 	serialConnsMu sync.Mutex
 	serialConns   = map[string]*serialConn{}
 )
 
-// Attach opens a session on a guest's serial port. The session returns the end of the console log first, and then live
-// output. All sessions of a guest see the same output, and all can send input. ctx applies only to opening the session.
+// Attach opens a session on a guest's serial port, given the paths of QEMU's console socket and of the console log. The
+// session returns the end of the log first, and then live output. All sessions of a guest see the same output, and all
+// can send input. ctx applies only to opening the session.
 func Attach(ctx context.Context, socket, log string) (*Session, error) {
 	s := &Session{wake: make(chan struct{}, 1)}
 	if !s.join(socket, nil) {
@@ -51,8 +52,9 @@ func Attach(ctx context.Context, socket, log string) (*Session, error) {
 	return s, nil
 }
 
-// join adds the session to the socket's shared connection. If there is none yet, conn becomes the shared connection, or
-// join returns false if conn is nil. If another session has connected first, conn is closed.
+// join adds the session to the socket's shared connection. conn is a newly dialled connection, or nil. It becomes the
+// shared connection if there is none, and is closed if there is one. join returns false if there is no shared
+// connection and conn is nil.
 func (s *Session) join(socket string, conn net.Conn) bool {
 	serialConnsMu.Lock()
 	defer serialConnsMu.Unlock()
@@ -74,6 +76,7 @@ func (s *Session) join(socket string, conn net.Conn) bool {
 	return true
 }
 
+// dial connects to QEMU's console socket. It returns ErrNotRunning if nothing listens there.
 func dial(ctx context.Context, socket string) (net.Conn, error) {
 	d := net.Dialer{Timeout: 5 * time.Second}
 	conn, err := d.DialContext(ctx, "unix", socket)
@@ -88,10 +91,10 @@ func dial(ctx context.Context, socket string) (net.Conn, error) {
 
 // serialConn is the shared connection to a guest's serial port. serialConnsMu guards its sessions.
 type serialConn struct {
-	socket   string
+	socket   string // the path of QEMU's console socket
 	conn     net.Conn
 	sessions map[*Session]struct{}
-	writeMu  sync.Mutex
+	writeMu  sync.Mutex // keeps the writes of different sessions from interleaving
 }
 
 // broadcast copies the guest's output to every session until the connection ends.
@@ -115,7 +118,7 @@ func (l *serialConn) broadcast() {
 	}
 }
 
-// drop closes the connection and unregisters it. The caller holds serialConnsMu.
+// drop closes the connection and removes it from serialConns. The caller holds serialConnsMu.
 func (l *serialConn) drop() {
 	_ = l.conn.Close()
 	if serialConns[l.socket] == l {
@@ -127,16 +130,16 @@ func (l *serialConn) drop() {
 // Session is one client's attachment to a console. One goroutine may read while another writes.
 type Session struct {
 	serial *serialConn
-	wake   chan struct{}
+	wake   chan struct{} // tells a blocked Read that there is output or an error
 
 	mu    sync.Mutex
-	ready bool   // the output from the log has been inserted at the start of out
+	ready bool   // Read may return out, because the log's end was inserted before it or the session has ended
 	out   []byte // output that has not been read yet
-	err   error
+	err   error  // why the session has ended; nil while it is open
 }
 
-// Read returns scrollback, then output. It returns io.EOF once the guest has ended,
-// ErrTooSlow when the session did not keep up, and net.ErrClosed after Close.
+// Read returns the end of the console log, and then live output. It returns io.EOF once the guest has ended, ErrTooSlow
+// if the reader did not keep up, and net.ErrClosed after Close.
 func (s *Session) Read(b []byte) (int, error) {
 	for {
 		s.mu.Lock()
@@ -187,7 +190,7 @@ func (s *Session) Close() error {
 	return nil
 }
 
-// add queues output for Read, or fails the session if its backlog is full.
+// add queues output for Read, or fails the session if more than maxBacklog bytes would be unread.
 func (s *Session) add(b []byte) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -215,6 +218,7 @@ func (s *Session) prepend(scroll []byte) {
 	s.wakeReader()
 }
 
+// end ends the session. Read returns err after the buffered output, unless the session had already ended.
 func (s *Session) end(err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

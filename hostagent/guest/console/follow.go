@@ -8,7 +8,8 @@ import (
 	"strings"
 )
 
-// Follower reads a console's log as it grows. The zero value begins with the last MaxTail bytes.
+// Follower reads a guest's console log as it grows, like tail -f. The zero value begins with the log's last MaxTail
+// bytes.
 type Follower struct {
 	file   os.FileInfo // identifies the file that was last read, to detect rotation
 	offset int64       // the offset of the next read
@@ -21,7 +22,7 @@ func (f *Follower) SkipToEnd(path string) {
 	}
 }
 
-// escapes matches a terminal's control sequences, and single control characters other than tab and newline.
+// terminalControls matches a terminal's escape sequences, and single control characters other than tab and newline.
 var escapes = regexp.MustCompile(`\x1b\[[0-9;?=]*[ -/]*[@-~]|[\x00-\x08\x0b-\x1f\x7f]`)
 
 // Lines returns the complete lines that were added since the last call, as plain text. It reads at most the last

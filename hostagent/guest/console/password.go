@@ -9,10 +9,11 @@ import (
 )
 
 const (
-	// maxPasswordBlock has room for the ciphertext of an RSA key with 16,384 bits, in base64 with line breaks.
+	// maxPasswordBlock is the most bytes that may follow <Password>. It is enough for a password that was encrypted
+	// with a 16,384-bit RSA key, in base64 with line breaks.
 	maxPasswordBlock = 4096
-	// maxLogFile and maxBackups are twice the defaults of virtlogd, the libvirt daemon that writes and rotates console
-	// logs.
+	// maxLogFile is how many bytes of each log file are searched, and maxBackups is how many rotated files are. Both
+	// are twice the defaults of virtlogd, the libvirt daemon that writes and rotates console logs.
 	maxLogFile, maxBackups = 4 << 20, 6
 )
 
@@ -35,7 +36,7 @@ func Password(output []byte) string {
 	}
 }
 
-// LoggedPassword is Password for a console log, including its rotated files.
+// LoggedPassword returns the last encrypted password in the console log at path or in its rotated files, or "".
 func LoggedPassword(path string) (string, error) {
 	var newer []byte // the start of the newer files, because a block can span a rotation
 	for n := -1; n < maxBackups; n++ {

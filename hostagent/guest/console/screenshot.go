@@ -12,13 +12,16 @@ import (
 )
 
 const (
-	// maxScreenPixels limits memory use, because the guest chooses the size of its screen.
+	// maxScreenPixels is the largest screen that is read. The guest chooses the size of its screen, and could otherwise
+	// exhaust this process's memory.
 	maxScreenPixels = 4096 * 2304
-	// maxScreenshotBytes is EC2's limit. The JPEG quality is lowered until the picture fits.
+	// maxScreenshotBytes is the size limit of a screenshot in EC2's API. The JPEG quality is lowered until the picture
+	// fits.
 	maxScreenshotBytes = 100 << 10
 )
 
-// Screenshot reads one picture from QEMU's VNC server (RFC 6143), and returns it as a JPEG. Other viewers stay connected.
+// Screenshot reads one picture of a guest's screen from QEMU's server for VNC, the remote display protocol of RFC 6143,
+// and returns it as a JPEG. Other viewers stay connected.
 func Screenshot(vnc io.ReadWriter) ([]byte, error) {
 	c := &vncClient{r: bufio.NewReader(vnc), w: vnc}
 	picture := c.readScreen()
@@ -63,6 +66,7 @@ func (c *vncClient) write(b ...byte) {
 	}
 }
 
+// fail sets the client's error, unless it already has one.
 func (c *vncClient) fail(why string) {
 	if c.err == nil {
 		c.err = errors.New(why)
@@ -81,8 +85,8 @@ func (c *vncClient) readScreen() *image.RGBA {
 		c.fail("the VNC server requires a password")
 	}
 	c.write(noPassword)
-	c.read(4) // the result of the authentication; after a failure, the server disconnects
-	c.write(shared)
+	c.read(4)       // the result of the authentication; after a failure, the server disconnects
+	c.write(shared) // ClientInit: share the display, and do not disconnect other viewers
 
 	// The ServerInit message has the screen's size and the desktop's name.
 	head := c.read(24)
@@ -93,9 +97,10 @@ func (c *vncClient) readScreen() *image.RGBA {
 		return nil
 	}
 
-	c.write(0, 0, 0, 0, 32, 24, 0, 1, 0, 255, 0, 255, 0, 255, 0, 8, 16, 0, 0, 0) // SetPixelFormat: the bytes of image.RGBA
-	c.write(2, 0, 0, 1, 0, 0, 0, 0)                                              // SetEncodings: raw
-	c.write(append([]byte{3, 0, 0, 0, 0, 0}, head[:4]...)...)                    // FramebufferUpdateRequest: everything
+	// SetPixelFormat: four bytes per pixel, in the order of image.RGBA.
+	c.write(0, 0, 0, 0, 32, 24, 0, 1, 0, 255, 0, 255, 0, 255, 0, 8, 16, 0, 0, 0)
+	c.write(2, 0, 0, 1, 0, 0, 0, 0)                           // SetEncodings: uncompressed pixels only
+	c.write(append([]byte{3, 0, 0, 0, 0, 0}, head[:4]...)...) // FramebufferUpdateRequest: the whole screen
 
 	const update, bell = 0, 2
 	kind := c.read(1)[0]
@@ -114,7 +119,7 @@ func (c *vncClient) readScreen() *image.RGBA {
 		if !part.In(size) || binary.BigEndian.Uint32(h[8:]) != 0 {
 			c.fail("the size changed during the screenshot")
 		}
-		// An empty rectangle may lie outside the picture.
+		// Skip an empty rectangle: its position may be outside the picture, and would index out of range.
 		for y := part.Min.Y; y < part.Max.Y && !part.Empty() && c.err == nil; y++ {
 			copy(picture.Pix[picture.PixOffset(part.Min.X, y):], c.read(4*part.Dx())) // JPEG ignores the fourth byte
 		}

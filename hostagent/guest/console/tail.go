@@ -14,7 +14,7 @@ import (
 	"time"
 )
 
-// MaxTail is how much console output is shown: 64 KiB, as in EC2.
+// MaxTail is how many bytes from the end of a console log are shown: 64 KiB, as in EC2.
 const MaxTail = 64 << 10
 
 // Tail returns the last MaxTail bytes of a console log, and the time of the last output. If the log is shorter, Tail

@@ -5,12 +5,13 @@ import (
 	"regexp"
 )
 
-// unbootable matches the last output of firmware that found nothing to boot. The alternatives are for SeaBIOS (the
-// BIOS) and for OVMF (the UEFI firmware). The message must end the output, because OVMF continues after a key press.
+// noBootDevicePattern matches the last output of firmware that found nothing to boot. The first alternative is for
+// QEMU's BIOS (SeaBIOS), and the second for its UEFI firmware (OVMF). The message must end the output: later output
+// means that someone pressed a key and the firmware went on.
 var unbootable = regexp.MustCompile(`(?:(No bootable device\.)|(No bootable option or device was found\.)\s+\S+ Press any key to enter the Boot Manager Menu\.)\s*$`)
 
-// Unbootable returns the firmware's message if the console output ends with a failure to find a boot device. Otherwise
-// it returns "".
+// NoBootDeviceMessage returns the firmware's message if the console output ends with a failure to find a boot device,
+// and "" if it does not.
 func Unbootable(tail []byte) string {
 	tail = tail[max(0, len(tail)-4096):]
 	said := unbootable.FindSubmatch(escapes.ReplaceAll(tail, nil))

@@ -1,10 +1,11 @@
-// Package credits counts the CPU credits of burstable guests, by EC2's rules. Such a guest earns credits at a fixed
-// rate, and spends one credit for each minute of one vCPU. Without credits, it is throttled, unless it is in unlimited
-// mode and can borrow surplus credits.
+// Package credits counts the CPU credits of burstable guests, which may use their full CPU only in bursts. The rules
+// are EC2's. Such a guest earns credits at a fixed rate, and spends one credit for each minute of one vCPU. Without
+// credits, it is throttled, unless it is in unlimited mode, where it borrows "surplus" credits and repays them from
+// later earnings.
 //
-// The balances stay on the host and out of the Raft log, because they change all the time. A file preserves them across
-// a restart of the agent, and a migration passes a balance to the other host. An instance that is stopped and started
-// begins without earned credits.
+// The balances stay on the host and out of the cluster's replicated database, because they change all the time. A file
+// preserves them across a restart of the agent, and a migration passes a balance to the other host. An instance that is
+// stopped and started begins without earned credits.
 package credits
 
 import (
@@ -14,22 +15,26 @@ import (
 )
 
 const (
-	// hoursSaved limits the balance, and the borrowed surplus, to what a guest earns in this many hours.
+	// maxBalanceHours limits the balance, and the borrowed surplus, to what a guest earns in this many hours.
 	hoursSaved = 24
-	// overdraft is how long all vCPUs can keep running after the last credit is spent, before the throttle takes
-	// effect. The guest repays this time, so that it cannot gain from the delay.
+	// overdraft is the largest debt of a guest that is not in unlimited mode, as run time of all its vCPUs. The
+	// throttle takes effect some time after the last credit is spent. The guest repays what it used meanwhile, so that
+	// it cannot gain from the delay.
 	overdraft = 30 * time.Second
 )
 
 // account is a guest's credit balance.
 type account struct {
-	// Earned is negative if an unlimited guest has spent surplus credits, or if a limited guest is overdrawn.
+	// Earned is the credits earned minus the credits spent. It is negative while the guest has borrowed credits or an
+	// overdraft.
 	Earned float64 `json:"earned"`
-	// Launch has the launch credits, which are spent first and do not count towards the maximum.
+	// Launch is what remains of the credits that the guest was given at its start. They are spent first, and do not
+	// count towards the maximum balance.
 	Launch float64 `json:"launch,omitempty"`
 }
 
-// advance applies a period in which a guest used CPU time. It returns the surplus credits that EC2 would charge for.
+// advance updates the balance for a period in which the guest b used the CPU time used. It returns the borrowed credits
+// that EC2 would now bill: those beyond the borrowing limit, or all of them if the guest has left unlimited mode.
 func (a *account) advance(b *agentpb.Boot, period, used time.Duration) (charged float64) {
 	terms := b.CpuCredits
 	if terms.Unlimited {

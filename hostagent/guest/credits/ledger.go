@@ -26,11 +26,11 @@ type Ledger struct {
 // also account for the time in which the agent was down.
 type entry struct {
 	account
-	Epoch int64         `json:"epoch"`
-	At    time.Time     `json:"at,omitzero"` // zero before the first reading on this host
+	Epoch int64         `json:"epoch"`       // the number of the instance's run that the account belongs to
+	At    time.Time     `json:"at,omitzero"` // when the CPU time was last read; zero before the first reading on this host
 	Used  time.Duration `json:"used"`        // the guest's total CPU time at At
 
-	spent, charged float64 // since the last call of Metrics
+	spent, charged float64 // credits used, and borrowed credits billed, since the last call of Metrics
 }
 
 // Count updates a guest's account. used is the total CPU time of the guest's process at the given time.
@@ -44,16 +44,18 @@ func (l *Ledger) Count(b *agentpb.Boot, used time.Duration, at time.Time) {
 		l.put(b.InstanceId, e)
 	}
 
-	// If the counter has decreased, the guest has a new process after a host restart, and this reading is only the new
-	// baseline.
+	// If the CPU time has decreased, the guest has a new process after a host restart. Nothing is charged then, and the
+	// next reading is compared with this one.
 	if period := at.Sub(e.At); !e.At.IsZero() && period > 0 && used >= e.Used {
-		spent := min(used-e.Used, period*time.Duration(b.Vcpus)) // QEMU's other threads can add to the vCPUs' time
+		// At most what the vCPUs can use: the process's time includes QEMU's own threads.
+		spent := min(used-e.Used, period*time.Duration(b.Vcpus))
 		e.charged += e.advance(b, period, spent)
 		e.spent += spent.Minutes()
 	}
 	e.At, e.Used, l.changed = at, used, true
 }
 
+// entry returns the entry of b's run of its instance, or nil. The caller holds mu.
 func (l *Ledger) entry(b *agentpb.Boot) *entry {
 	if e := l.entries[b.InstanceId]; e != nil && e.Epoch == b.Epoch {
 		return e
@@ -61,6 +63,7 @@ func (l *Ledger) entry(b *agentpb.Boot) *entry {
 	return nil
 }
 
+// put stores an instance's entry. The caller holds mu.
 func (l *Ledger) put(instance string, e *entry) {
 	if l.entries == nil {
 		l.entries = map[string]*entry{}
@@ -79,8 +82,8 @@ func (l *Ledger) Limit(b *agentpb.Boot) float64 {
 	return 0
 }
 
-// Metrics returns a guest's metrics by their CloudWatch names, or nil if it has no account. Usage and charges cover the
-// time since the last call.
+// Metrics returns a guest's metrics, by their names in AWS's monitoring service CloudWatch, or nil if it has no
+// account. Usage and charges cover the time since the last call.
 func (l *Ledger) Metrics(b *agentpb.Boot) map[string]float64 {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -103,12 +106,13 @@ func (l *Ledger) Metrics(b *agentpb.Boot) map[string]float64 {
 	e.spent, e.charged = 0, 0
 
 	for name, value := range values {
-		values[name] = math.Round(value*1000) / 1000 // more digits are noise, which takes the most storage
+		values[name] = math.Round(value*1000) / 1000 // more digits would be noise, and would take more space in the metrics store
 	}
 	return values
 }
 
-// Export returns a guest's account for Import on another host, or nil if it has none.
+// Export encodes a migrating guest's account for Import on the destination host. It returns nil if the guest has no
+// account.
 func (l *Ledger) Export(b *agentpb.Boot) []byte {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -121,7 +125,7 @@ func (l *Ledger) Export(b *agentpb.Boot) []byte {
 	return data
 }
 
-// Import opens the account of a guest that migrates to this host.
+// Import creates the account of a guest that migrates to this host, from the data of Export.
 func (l *Ledger) Import(instance string, epoch int64, data []byte) error {
 	e := &entry{Epoch: epoch}
 	if err := json.Unmarshal(data, &e.account); err != nil {
@@ -134,7 +138,7 @@ func (l *Ledger) Import(instance string, epoch int64, data []byte) error {
 	return nil
 }
 
-// Retain closes the accounts for which keep returns false.
+// Retain deletes the accounts for which keep returns false.
 func (l *Ledger) Retain(keep func(instance string, epoch int64) bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -167,7 +171,8 @@ func (l *Ledger) Load(path string) error {
 	return nil
 }
 
-// Save writes the accounts if they have changed. It does not wait for the disk, because a power cut also ends the guests.
+// Save writes the accounts if they have changed. It does not fsync: a power cut that loses the file also ends the
+// guests whose accounts it had.
 func (l *Ledger) Save(path string) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -17,18 +17,19 @@ import (
 	"github.com/micacloud/mica/internal/base/backoff"
 )
 
-// Tick is how often the guardian checks the lease. A guest that appears after the lease has expired, because its start
-// was already in progress, is killed within this time.
+// Tick is how often the guardian checks the host's lease: its time-limited permission from the control plane to run
+// guests. A guest that appears after the lease has expired, because its start was already in progress, is killed within
+// this time.
 const Tick = 100 * time.Millisecond
 
-// Guardian kills the marked guests when the host's lease expires, because the control plane may then restart them on
-// another host.
+// Guardian kills guests when the host's lease expires, because the control plane may then restart them on another host.
+// It kills only the guests that the host agent has marked for that.
 type Guardian struct {
-	Folder Folder
+	Folder Folder // the directory with the lease and the marks, shared with the agent
 	Log    *slog.Logger
 	// Processes finds and kills the guests' processes. The default is QEMUs.
 	Processes Processes
-	// Tick replaces the constant in simulations, unless it is zero.
+	// Tick, if it is not zero, replaces the package's constant Tick. Simulations set it.
 	Tick time.Duration
 }
 
@@ -41,9 +42,9 @@ type Processes interface {
 	Kill(pid int, domain string) (gone func() error, err error)
 }
 
-// Ended is the guardian's record of a guest that it killed. The times are on the clock of Now.
+// Ended is the guardian's record of a guest that it killed. The times count from the host's boot.
 type Ended struct {
-	Mark
+	Mark                 // identifies the guest
 	Pid    int           `json:"pid"`
 	Killed time.Duration `json:"killed"` // when the signal was sent
 	Gone   time.Duration `json:"gone"`   // when the process was seen to have ended
@@ -136,7 +137,7 @@ func (g *Guardian) killAll() {
 	}
 }
 
-// QEMUs implements Processes for the QEMU processes of this machine.
+// QEMUs implements Processes for this machine's QEMU processes, each of which runs one guest.
 type QEMUs struct{}
 
 // Guests finds the QEMU processes in /proc, and returns them by domain name. It does not ask libvirt, because libvirt

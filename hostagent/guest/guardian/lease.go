@@ -1,6 +1,7 @@
 // Package guardian is the host's side of fencing, which keeps an instance from running on two hosts at once. If a host
 // loses contact with the control plane, the control plane may restart its guests elsewhere. The guardian kills those
-// guests first, when the host's lease expires by the host's own clock.
+// guests first, when the host's lease expires. The lease is a time-limited permission to run them, which each contact
+// with the control plane renews.
 //
 // The guardian is a separate process from the host agent. They share a directory on an in-memory file system:
 //
@@ -30,15 +31,15 @@ import (
 // Mark identifies a guest that the guardian must kill when the lease expires.
 type Mark struct {
 	Instance string `json:"instance"`
-	Epoch    int64  `json:"epoch"`
+	Epoch    int64  `json:"epoch"`  // the number of the instance's run
 	Domain   string `json:"domain"` // the guest's name in libvirt, which appears on QEMU's command line
 }
 
 // lease is the content of the lease file. It includes the kernel's boot ID, because the lease clock restarts from zero
 // when the host reboots.
 type lease struct {
-	Boot  string        `json:"boot_id"`
-	Until time.Duration `json:"until"` // the expiry time, on the clock of Now
+	Boot  string        `json:"boot_id"` // the kernel's boot ID
+	Until time.Duration `json:"until"`   // the expiry time, counted from the host's boot
 }
 
 // Clock is the time source of Now. Only simulations replace it, before they use this package.
@@ -48,6 +49,7 @@ var Clock = sinceBoot
 // an administrator nor NTP can set this clock.
 func Now() time.Duration { return Clock() }
 
+// sinceBoot reads the kernel's clock of the time since boot.
 func sinceBoot() time.Duration {
 	var ts unix.Timespec
 	if err := unix.ClockGettime(unix.CLOCK_BOOTTIME, &ts); err != nil {
@@ -56,6 +58,7 @@ func sinceBoot() time.Duration {
 	return time.Duration(ts.Nano())
 }
 
+// bootID returns the kernel's random ID of the current boot, which changes when the host reboots.
 var bootID = sync.OnceValues(func() (string, error) {
 	b, err := os.ReadFile("/proc/sys/kernel/random/boot_id")
 	return strings.TrimSpace(string(b)), err
@@ -64,8 +67,7 @@ var bootID = sync.OnceValues(func() (string, error) {
 // ErrNoLease means that a marked guest may not start now.
 var ErrNoLease = errors.New("this host is not allowed to run guests that can be recovered on another host")
 
-// Folder is the path of the directory that the agent and the guardian share. It is usually "guardian" in the run
-// directory.
+// Folder is the path of the directory that the agent and the guardian share.
 type Folder string
 
 // Make creates the folder. It must be on an in-memory file system, so that a hung disk cannot block the guardian.
@@ -78,8 +80,8 @@ func (f Folder) Make() error {
 	return nil
 }
 
-// Extend sets the lease's expiry time. The caller must count the lease's duration from before it requested the renewal,
-// so that the lease expires here no later than the control plane assumes.
+// Extend sets the lease's expiry time, on the clock of Now. The caller must count the lease's duration from before it
+// requested the renewal, so that the lease expires here no later than the control plane assumes.
 func (f Folder) Extend(until time.Duration) error {
 	id, err := bootID()
 	if err != nil {
@@ -181,6 +183,7 @@ func (f Folder) write(name string, v any) error {
 	return err
 }
 
+// read decodes a JSON file of the folder into v.
 func (f Folder) read(name string, v any) error {
 	b, err := os.ReadFile(filepath.Join(string(f), name))
 	if err != nil {

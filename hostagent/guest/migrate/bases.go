@@ -7,22 +7,23 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// Bases describes the snapshots that both hosts of a migration know, so that only the changes since then are sent.
+// Bases finds the base of a migrating volume: a snapshot of it that the destination already has, so that only the
+// changes since that snapshot are sent.
 type Bases interface {
 	// Base returns the snapshot on which this host's file of an incoming volume is based. The file stores only the
 	// differences from that snapshot.
 	Base(volume string) string
-	// Bitmap returns the name of the dirty bitmap in which QEMU tracks the blocks of a volume that changed since a
-	// snapshot, or "" if there is none.
+	// Bitmap returns the name of the QEMU dirty bitmap, a map with one bit per block, that marks the blocks of a volume
+	// that were written since a snapshot. It returns "" if there is none.
 	Bitmap(volume, snapshot string) string
 }
 
-// errNoChanges refuses a source that does not support bases. It would send only its overlay files, which are based on
-// different data than the files on this host.
+// errBasesUnsupported is the destination's refusal of a source that does not support bases. That source would send only
+// its files of differences, which are relative to other data than the snapshots on this host.
 var errNoChanges = errors.New("the source host cannot send the changes since a replica")
 
-// basesOf returns the base snapshot of each volume of an incoming guest that has one. The destination determines the
-// bases, because it created the files.
+// basesOf returns, by volume ID, the base snapshots of an incoming guest's volumes. The destination names the bases,
+// because it chose them when it created its files of the volumes.
 func (m *Mover) basesOf(spec hypervisor.Spec) map[string]string {
 	bases := map[string]string{}
 	for _, d := range spec.Disks {
@@ -33,7 +34,8 @@ func (m *Mover) basesOf(spec hypervisor.Spec) map[string]string {
 	return bases
 }
 
-// bitmapsFor converts the destination's bases into hypervisor.Answer.Bitmaps.
+// bitmapsFor runs on the source. For each volume with a base, it returns the name of the dirty bitmap of the changes
+// since that base, by the disk's serial number.
 func (m *Mover) bitmapsFor(bases map[string]string) map[string]string {
 	bitmaps := map[string]string{}
 	for volume, snapshot := range bases {

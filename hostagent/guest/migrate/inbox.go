@@ -23,7 +23,8 @@ func (m *Mover) processID() string {
 	return m.runID
 }
 
-// answerWrite applies another host's write to this host's snapshot repository. If it returns an error, the connection
+// answerWrite applies a write request from host to this host's snapshot repository with the given id. It reads the blob
+// (the object to store) from c. A failed write is reported in the response; a returned error means that the connection
 // is unusable.
 func (m *Mover) answerWrite(ctx context.Context, id, host string, in blobRequest, c io.Reader) (response, error) {
 	if in.Size < 0 || in.Size > maxFrame {
@@ -60,16 +61,17 @@ func (m *Mover) answerWrite(ctx context.Context, id, host string, in blobRequest
 	return out, nil
 }
 
-// An Inbox is another host's repository, opened to write a snapshot that the host expects.
+// An Inbox is another host's snapshot repository, opened so that this host can upload a snapshot that the other host is
+// waiting for.
 type Inbox struct {
 	Repository *repository.Repository
-	// Room is how many more bytes the repository could accept when it was opened. It is nil for a bucket, and for a
-	// host of an older release.
+	// Room is how many more bytes the repository could accept when it was opened. It is nil if that is unknown: the
+	// repository is an S3 bucket, or its host runs an older release.
 	Room  *int64
-	Close func()
+	Close func() // closes the connections to the other host
 }
 
-// OpenInbox opens another host's repository, to write a snapshot that it expects from this host.
+// OpenInbox opens another host's repository, to upload the snapshot with the given ID.
 func (m *Mover) OpenInbox(ctx context.Context, at *agentpb.PeerRepository, snapshot string) (Inbox, error) {
 	remote := &remoteInbox{remoteBlobs: &remoteBlobs{peers: m.Peers, remote: at}}
 	// Deleting a blob that does not exist checks the permission to write, and returns the free space.
@@ -88,19 +90,21 @@ func (m *Mover) OpenInbox(ctx context.Context, at *agentpb.PeerRepository, snaps
 	return Inbox{Repository: r, Room: probe.Room, Close: remote.close}, nil
 }
 
-// remoteInbox adds writing to remoteBlobs. It fails once the other host's agent has restarted.
+// remoteInbox adds writing to remoteBlobs, which only reads. Its writes fail once the other host's agent has restarted,
+// because earlier writes may be lost.
 type remoteInbox struct {
 	*remoteBlobs
-	first     sync.Once
-	processID string
+	first     sync.Once // sets processID from the first response
+	processID string    // identifies the agent process that answered the first write
 }
 
+// write is sendWrite for callers that do not need the response.
 func (r *remoteInbox) write(ctx context.Context, in blobRequest) error {
 	_, err := r.change(ctx, in)
 	return err
 }
 
-// change sends a write request, and checks that the same agent process has answered all writes.
+// sendWrite sends a write request, and checks that the same agent process has answered all writes.
 func (r *remoteInbox) change(ctx context.Context, in blobRequest) (response, error) {
 	out, _, err := r.requestWithRetry(ctx, in)
 	if err != nil {
@@ -126,7 +130,7 @@ func (r *remoteInbox) Delete(ctx context.Context, name string) error {
 // Sync implements repository.Blobs.
 func (r *remoteInbox) Sync(ctx context.Context) error { return r.write(ctx, blobRequest{Sync: true}) }
 
-// Create implements repository.Blobs.
+// Create always fails: only a repository's own host can initialize it.
 func (r *remoteInbox) Create(context.Context, string, []byte) error {
 	return errors.New("another host's repository cannot be created")
 }

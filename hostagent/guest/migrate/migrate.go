@@ -2,9 +2,12 @@
 // QEMU reads and writes the guest's memory and disks through local unix sockets, and the agents relay each of these
 // streams over a separate TLS connection. The package also transfers volume files and snapshots.
 //
-// It makes no decisions. The control plane's assignments say which guest moves and which host owns it, and package boot
+// The package makes no decisions. The control plane says which guest moves and which host owns it, and package boot
 // records the outcome. If either agent exits, its streams close, the attempt fails, and the guest keeps running on the
 // source.
+//
+// A boot is one run of an instance on one host, and its epoch is its number. A migrated guest gets a new epoch on the
+// destination.
 package migrate
 
 import (
@@ -49,20 +52,21 @@ type Flows interface {
 type Mover struct {
 	Hypervisor hypervisor.Migrator
 	Peers      Peers
-	Flows      Flows // nil if this host does not track connections
-	Files      Files // nil if this host does not send volumes outside a live migration
-	Bases      Bases // nil if whole files are always sent
-	// ExportCredits returns the CPU credits of a guest that leaves, and ImportCredits takes those of a guest that arrives.
-	// Both may be nil.
+	Flows      Flows // nil if this host's firewall does not track connections
+	Files      Files // opens volume files for other hosts; nil if this host does not send volumes outside a live migration
+	Bases      Bases // finds the snapshots that a destination already has; nil if whole files are always sent
+	// ExportCredits returns the CPU credits (the saved-up CPU allowance) of a guest that leaves, and ImportCredits
+	// stores the credits of a guest that arrives. Both may be nil.
 	ExportCredits func(b *agentpb.Boot) []byte
 	ImportCredits func(instance string, epoch int64, credits []byte)
 	// Repository returns this host's snapshot repository for other hosts to read, if it has the given ID. If the field
 	// is nil, reads are refused.
 	Repository func(ctx context.Context, id string) (repository.Blobs, error)
-	// Inbox is like Repository, but for another host's writes. If it is nil, writes are refused.
+	// Inbox returns this host's snapshot repository with the given ID, for host to write to. If the field is nil,
+	// writes are refused.
 	Inbox func(ctx context.Context, id, host string) (repository.Blobs, error)
-	// Socket returns the path of the unix socket for one stream of a migration. Its directory must hold only these
-	// sockets, because QEMU's user becomes the owner. Socket is nil if the hypervisor needs no sockets.
+	// Socket returns the path of the unix socket for one stream of a migration. The socket's directory must hold
+	// nothing else, because QEMU's user becomes its owner. Socket is nil if the hypervisor needs no sockets.
 	Socket func(instance string, epoch int64, stream string) string
 	// FlowsDir is where the tracked connections of incoming guests are saved, in case this process exits before it
 	// restores them. If it is empty, they are kept only in memory.
@@ -71,24 +75,23 @@ type Mover struct {
 
 	mu       sync.Mutex
 	expected map[string]*incomingGuest // by instance
-	runID    string
+	runID    string                    // a random ID of this process, by which other hosts notice a restart
 }
 
 var _ boot.Mover = (*Mover)(nil)
 
 // incomingGuest is a guest that this host is ready to receive, or has received.
 type incomingGuest struct {
-	spec    hypervisor.Spec
-	from    *agentpb.From
-	started bool   // the source has opened the control stream
-	flows   []byte // the guest's tracked connections, from Flows.Dump on the source
+	spec    hypervisor.Spec // the guest to create on this host
+	from    *agentpb.From   // the migration's source
+	started bool            // the source has opened the control stream
+	flows   []byte          // the guest's tracked connections, from Flows.Dump on the source
 }
 
-// How long the source waits for the destination to answer the prepare and finish requests. The guest is paused during
-// the finish request.
+// How long the source waits for the destination to answer each of a migration's two requests.
 const (
-	prepareTimeout = 3 * time.Minute // libvirt may first have to ask QEMU what it can do
-	finishTimeout  = 30 * time.Second
+	prepareTimeout = 3 * time.Minute  // to start a QEMU that waits for the guest; libvirt may first have to query QEMU's features
+	finishTimeout  = 30 * time.Second // to confirm that the guest has arrived; the guest is paused meanwhile
 )
 
 // Expect implements boot.Mover.
@@ -121,12 +124,13 @@ func (m *Mover) Forget(instance string) {
 	}
 }
 
+// flowsPath returns the path of the file with an incoming guest's tracked connections.
 func (m *Mover) flowsPath(instance string) string {
 	return filepath.Join(m.FlowsDir, instance+".flows")
 }
 
-// saveFlows stores an incoming guest's tracked connections. The file must survive only an agent restart, so it is not
-// synced.
+// saveFlows stores an incoming guest's tracked connections. The file is not synced, because it needs to survive only a
+// restart of the agent, and not of the host.
 func (m *Mover) saveFlows(e *incomingGuest, flows []byte) {
 	m.mu.Lock()
 	e.flows = flows
@@ -237,15 +241,15 @@ func (m *Mover) open(ctx context.Context, b *agentpb.Boot, stream string) (net.C
 	return c, nil
 }
 
-// receiver implements hypervisor.Receiver on the source, by forwarding the hypervisor's requests to the destination
-// host.
+// remoteReceiver implements hypervisor.Receiver on the source, by forwarding the hypervisor's requests to the
+// destination host.
 type receiver struct {
 	m           *Mover
-	b           *agentpb.Boot
+	b           *agentpb.Boot // the boot that is migrating
 	destination *controlClient
 }
 
-// Prepare implements hypervisor.Receiver.
+// Prepare sends the guest's description to the destination, which starts a QEMU that waits for the guest.
 func (r receiver) Prepare(ctx context.Context, o hypervisor.Offer) (hypervisor.Answer, error) {
 	failpoint.Hit("move.before.prepare")
 	out, err := r.destination.call(ctx, prepareTimeout, request{Offer: &o, Changes: r.m.Bases != nil})
@@ -259,8 +263,8 @@ func (r receiver) Prepare(ctx context.Context, o hypervisor.Offer) (hypervisor.A
 	return out.Answer, nil
 }
 
-// Finish implements hypervisor.Receiver. The guest is paused by now, so this is the moment to copy its tracked
-// connections and CPU credits.
+// Finish tells the destination that the transfer is complete or cancelled. After a complete transfer the guest is
+// paused, so its tracked connections and CPU credits are final, and are sent along.
 func (r receiver) Finish(ctx context.Context, cookie []byte, cancelled bool) error {
 	in := request{Finish: true, Cookie: cookie, Cancelled: cancelled}
 	if !cancelled && r.m.Flows != nil {
@@ -290,7 +294,7 @@ func (m *Mover) Serve(ctx context.Context) error {
 	})
 }
 
-// accept serves one stream.
+// serveStream serves one connection from host. The connection's first message says which stream it carries.
 func (m *Mover) accept(ctx context.Context, host string, c net.Conn) error {
 	var h hello
 	_ = c.SetReadDeadline(time.Now().Add(10 * time.Second))

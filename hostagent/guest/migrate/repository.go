@@ -16,23 +16,23 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// streamRepository carries requests for the blobs (stored objects) of a snapshot repository, one at a time. A blob's
-// bytes follow its response.
+// streamRepository names the kind of connection between hosts that carries requests for the blobs (stored objects) of a
+// snapshot repository, one at a time. A requested blob's bytes follow the response.
 const streamRepository = "repository"
 
 // blobRequest describes exactly one operation on a repository. A Put request is followed by Size bytes of content.
 type blobRequest struct {
-	Get  string `json:"get,omitempty"`
-	List string `json:"list,omitempty"`
+	Get  string `json:"get,omitempty"`  // the name of a blob to read
+	List string `json:"list,omitempty"` // a folder whose blobs to list
 
-	Put    string `json:"put,omitempty"`
-	Size   int64  `json:"size,omitempty"`
-	Delete string `json:"delete,omitempty"`
-	Sync   bool   `json:"sync,omitempty"`
-	blob   []byte
+	Put    string `json:"put,omitempty"`    // the name of a blob to write
+	Size   int64  `json:"size,omitempty"`   // the length of that blob
+	Delete string `json:"delete,omitempty"` // the name of a blob to delete
+	Sync   bool   `json:"sync,omitempty"`   // make the earlier writes durable
+	blob   []byte // the content for Put
 }
 
-// serveRepository answers another host's requests until it closes the connection.
+// serveRepository answers host's requests for the repository with the given id, until host closes the connection.
 func (m *Mover) serveRepository(ctx context.Context, id, host string, c net.Conn) error {
 	for {
 		var in blobRequest
@@ -102,23 +102,25 @@ func (m *Mover) OpenRepository(ctx context.Context, at *agentpb.PeerRepository) 
 	return r, remote.close, nil
 }
 
-// remoteBlobs reads another host's repository. It implements only the methods of Blobs that ReadOnly passes on.
+// remoteBlobs reads another host's repository. Its methods that write are not implemented, so wrap it in
+// repository.ReadOnly.
 type remoteBlobs struct {
-	repository.Blobs
-	peers  Peers
-	remote *agentpb.PeerRepository
+	repository.Blobs                         // nil; embedded only to satisfy the interface
+	peers            Peers                   // dials the other host
+	remote           *agentpb.PeerRepository // the other host's address, and the repository's ID
 
 	mu       sync.Mutex
-	idle     []net.Conn
-	answered bool // the host has responded at least once
+	idle     []net.Conn // open connections that are ready for the next request
+	answered bool       // the host has responded at least once
 	closed   bool
 }
 
 const (
-	// restartGrace is how long a request is retried if the other agent has answered before, so that a long transfer
-	// survives that agent's restart.
+	// restartGrace is how long a request is retried if the other host has answered before, so that a long transfer
+	// survives a restart of that host's agent.
 	restartGrace = time.Minute
-	// blobTimeout is how long the other host has for one answer. Its repository may be a bucket that retries.
+	// blobTimeout is how long the other host has for one answer. It is long because the repository may be an S3 bucket,
+	// to which the other host retries its own requests.
 	blobTimeout = 6 * time.Minute
 )
 
@@ -147,7 +149,7 @@ func (r *remoteBlobs) List(ctx context.Context, folder string) iter.Seq2[string,
 	}
 }
 
-// Folders implements repository.Blobs.
+// Folders always fails: the protocol has no request for it.
 func (r *remoteBlobs) Folders(context.Context) ([]string, error) {
 	return nil, errors.New("another host's repository cannot be listed")
 }
@@ -235,7 +237,7 @@ func (r *remoteBlobs) connect(ctx context.Context) (net.Conn, error) {
 	return c, nil
 }
 
-// release returns a connection to the idle pool, or closes it if it cannot be reused.
+// release keeps a connection for the next request, or closes it if it cannot be reused.
 func (r *remoteBlobs) release(c net.Conn, reusable bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -18,50 +18,56 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// The streams of a live migration. Each stream has its own connection.
+// The streams of a live migration, which moves a running guest from a source host to a destination host. Each stream
+// has its own connection.
 const (
-	streamControl = "control"
-	streamMemory  = "memory"
-	streamDisks   = "disks"
+	streamControl = "control" // the source's requests and the destination's responses
+	streamMemory  = "memory"  // the guest's memory and device state
+	streamDisks   = "disks"   // the content of the guest's disks
 )
 
 // hello is the first message on every connection, and says which stream follows. A control stream continues with
 // requests and responses. The memory and disk streams continue with QEMU's raw data.
 type hello struct {
 	Instance string `json:"instance"`
-	Epoch    int64  `json:"epoch"`
-	Stream   string `json:"stream"`
+	Epoch    int64  `json:"epoch"`            // the number of the instance's run on the destination, or of a volume's move
+	Stream   string `json:"stream"`           // the kind of stream, such as streamControl
 	Volume   string `json:"volume,omitempty"` // set instead of Instance when a volume's file is transferred
 
-	Companion  string `json:"companion,omitempty"`  // names one of the volume's auxiliary files
+	Companion  string `json:"companion,omitempty"`  // names a file that accompanies the volume, such as its guest's UEFI variables
 	Repository string `json:"repository,omitempty"` // the ID of a snapshot repository
 }
 
 // request is a message from the source on the control stream. The first request has Offer, and asks the destination to
 // start a QEMU that waits for the guest. The second has Finish, and completes or cancels the migration.
 type request struct {
-	Offer     *hypervisor.Offer `json:"offer,omitempty"`
-	Changes   bool              `json:"changes,omitempty"` // with an offer: the source understands response.Bases
-	Finish    bool              `json:"finish,omitempty"`
-	Cookie    []byte            `json:"cookie,omitempty"` // opaque data that libvirt passes between the phases of a migration
-	Cancelled bool              `json:"cancelled,omitempty"`
-	Flows     []byte            `json:"flows,omitempty"`   // the guest's tracked connections
-	Credits   []byte            `json:"credits,omitempty"` // the guest's CPU credit balance
+	Offer *hypervisor.Offer `json:"offer,omitempty"`
+	// With Offer: the source can send only a volume's changes since a snapshot.
+	Changes   bool   `json:"changes,omitempty"`
+	Finish    bool   `json:"finish,omitempty"`
+	Cookie    []byte `json:"cookie,omitempty"`    // opaque data that libvirt passes between the phases of a migration
+	Cancelled bool   `json:"cancelled,omitempty"` // with Finish: the destination must discard the guest
+	// With Finish: the guest's open connections, for the destination's firewall.
+	Flows   []byte `json:"flows,omitempty"`
+	Credits []byte `json:"credits,omitempty"` // with Finish: the guest's saved-up CPU allowance
 }
 
 // response is the reply to a request on any stream. The kind of request determines which fields are set.
 type response struct {
-	Answer hypervisor.Answer `json:"answer"`
+	Answer hypervisor.Answer `json:"answer"` // the reply to request.Offer
 	Error  string            `json:"error,omitempty"`
-	Size   int64             `json:"size,omitempty"` // the length of the file or blob that follows
+	// The length of the file or blob (an object in a snapshot repository) that follows.
+	Size int64 `json:"size,omitempty"`
 
-	// With Answer: each volume's base snapshot, so that only later changes are sent.
+	// Bases comes with Answer. It has, by volume ID, the snapshot that the destination already has, so that the source
+	// sends only later changes.
 	Bases map[string]string `json:"bases,omitempty"`
 
 	Absent bool     `json:"absent,omitempty"` // the file or blob does not exist
 	Names  []string `json:"names,omitempty"`  // the result of listing blobs
-	Run    string   `json:"run,omitempty"`    // identifies the agent process, so that a writer notices a restart
-	Room   *int64   `json:"room,omitempty"`   // in the reply to a deletion: how many more bytes the repository accepts
+	// Identifies the responding process, so that a host that uploads blobs notices a restart.
+	Run  string `json:"run,omitempty"`
+	Room *int64 `json:"room,omitempty"` // in the reply to a deletion: how many more bytes the repository accepts
 }
 
 // maxFrame is the maximum size of one message, in bytes.
@@ -101,14 +107,15 @@ func readFrame(r io.Reader, v any) error {
 // migration.
 type controlClient struct {
 	c       net.Conn
-	answers chan response
-	closed  chan struct{}
-	once    sync.Once
+	answers chan response // the responses, from the goroutine that reads the connection
+	closed  chan struct{} // closed together with the connection
+	once    sync.Once     // makes close idempotent
 }
 
 // errDisconnected means that the control connection to the other host has closed.
 var errDisconnected = errors.New("the connection to the other host was closed")
 
+// newControlClient starts to read responses from c. It calls cancel when the connection ends.
 func newControlClient(c net.Conn, cancel context.CancelCauseFunc) *controlClient {
 	o := &controlClient{c: c, answers: make(chan response), closed: make(chan struct{})}
 	go func() {
@@ -159,7 +166,7 @@ func (o *controlClient) call(ctx context.Context, limit time.Duration, in reques
 	}
 }
 
-// streams returns a route's socket paths by stream name.
+// socketsByStream returns the paths of a migration's unix sockets, by stream name.
 func streams(r hypervisor.Route) map[string]string {
 	out := map[string]string{}
 	if r.Memory != "" {
@@ -171,7 +178,7 @@ func streams(r hypervisor.Route) map[string]string {
 	return out
 }
 
-// removeSockets deletes a route's socket files, if they exist.
+// removeSockets deletes the files of a migration's unix sockets, if they exist.
 func removeSockets(r hypervisor.Route) error {
 	for _, path := range streams(r) {
 		if err := os.Remove(path); err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -181,13 +188,15 @@ func removeSockets(r hypervisor.Route) error {
 	return nil
 }
 
-// forward listens on a unix socket, and relays each connection from the local QEMU to the destination host.
+// forward listens on the unix socket at path, and relays each connection from the local QEMU to the destination host as
+// the stream name. It calls cancel if the destination cannot be reached. stop closes the listener.
 func (m *Mover) forward(ctx context.Context, b *agentpb.Boot, name, path string, cancel context.CancelCauseFunc) (stop func(), err error) {
 	l, err := net.Listen("unix", path)
 	if err != nil {
 		return nil, err
 	}
-	if err := socket.Admit(path); err != nil { // the directory's permissions admit only QEMU's user
+	// Opening the socket to all users is safe: only QEMU's user can enter its directory.
+	if err := socket.Admit(path); err != nil {
 		l.Close()
 		return nil, err
 	}
@@ -216,8 +225,8 @@ func (m *Mover) forward(ctx context.Context, b *agentpb.Boot, name, path string,
 	return func() { l.Close() }, nil
 }
 
-// relay copies data between two connections in both directions, until both directions have ended. It passes on a
-// half-close if it can.
+// relay copies data between two connections in both directions, until both directions have ended. When one direction
+// ends, it closes only the writing side of the receiver (a half-close), or both connections if that is impossible.
 func relay(a, b net.Conn) {
 	var both sync.WaitGroup
 	one := func(to, from net.Conn) {

@@ -15,20 +15,20 @@ import (
 	"github.com/micacloud/mica/internal/crypto/pki"
 )
 
-// proto is the protocol name that agents negotiate in the TLS handshake (ALPN).
+// alpnProtocol is the protocol name that agents negotiate in the TLS handshake (ALPN).
 const proto = "mica-migrate/1"
 
 // TLS implements Peers with mutual TLS. Each side identifies the other host by its certificate.
 type TLS struct {
-	Member *pki.Member
-	Listen string // host:port
+	Member *pki.Member // this host's certificate, and the cluster's certificate authority
+	Listen string      // the address to listen on, as host:port
 	// Accept returns an error for a host that was removed from the cluster. If it is nil, all hosts with a valid
 	// certificate are accepted.
 	Accept func(pki.Identity) error
 }
 
-// ackTimeout is how long sent data may stay unacknowledged before the connection fails. It is short because the guest
-// may be paused meanwhile.
+// ackTimeout is how long sent data may stay unacknowledged before the connection fails. It is short because a migrating
+// guest may be paused, and resumes on its source only once the migration has failed.
 const ackTimeout = 15 * time.Second
 
 // Serve implements Peers.
@@ -110,6 +110,7 @@ func (t *TLS) Dial(ctx context.Context, host, address string) (net.Conn, error) 
 	return d.DialContext(ctx, "tcp", address)
 }
 
+// keepAlive detects within about 15 seconds that the other host of an idle connection is gone.
 var keepAlive = net.KeepAliveConfig{Enable: true, Idle: 5 * time.Second, Interval: 3 * time.Second, Count: 3}
 
 // setAckTimeout sets TCP_USER_TIMEOUT, which closes a connection whose data is not acknowledged. By default, TCP

@@ -16,17 +16,17 @@ import (
 
 // Files opens the files of volumes that are moving to another host.
 type Files interface {
-	// Open opens a volume's file for sending. It fails unless the volume is moving to that host and no guest here uses
-	// it. companion is empty for the disk, or else names an auxiliary file from imagestore.Companions. The file is nil
-	// if the volume has no such companion.
+	// Open opens a volume's file for sending to host. It fails unless the volume is moving to host and no guest here
+	// uses it. companion is empty for the disk itself, or names a file that accompanies it, such as the guest's UEFI
+	// variables. The result is nil if the volume has no such companion.
 	Open(volume, companion, host string) (*os.File, error)
 }
 
-// streamVolume transfers a volume's file: a response with the size, then the content, then its SHA-256. The Epoch in
-// the stream's hello message is the sequence number of the volume's move.
+// streamVolume names the kind of connection that transfers a volume's file: a response with the size, then the content,
+// then its SHA-256. In the connection's first message (hello), Epoch is the sequence number of the volume's move.
 const streamVolume = "volume"
 
-// streamCompanion transfers one of a volume's auxiliary files in the same way. Older agents refuse it.
+// streamCompanion is like streamVolume, but transfers a companion file. Agents of older releases refuse it.
 const streamCompanion = "companion"
 
 // sendVolume sends a volume's file to the host that requested it.
@@ -61,17 +61,20 @@ func (m *Mover) sendVolume(host string, h hello, c net.Conn) error {
 	return err
 }
 
-// FetchVolume copies a volume's file from another host, and passes the content to read. The reader returns io.EOF only
-// if the file is complete and its checksum matches, so the data must not be used before that.
+// FetchVolume copies a volume's file from another host, and passes the content to read. move is the sequence number of
+// the volume's move. The reader returns io.EOF only if the file is complete and its checksum matches, so the data must
+// not be used before that.
 func (m *Mover) FetchVolume(ctx context.Context, host, address, volume string, move int64, read func(io.Reader) error) error {
 	return m.fetch(ctx, host, address, hello{Volume: volume, Epoch: move, Stream: streamVolume}, read)
 }
 
-// FetchCompanion is FetchVolume for one of a volume's auxiliary files. If the volume has no such file, read gets nil.
+// FetchCompanion is like FetchVolume, but copies one of a volume's companion files. If the volume has no such file,
+// read gets nil.
 func (m *Mover) FetchCompanion(ctx context.Context, host, address, volume, companion string, read func(io.Reader) error) error {
 	return m.fetch(ctx, host, address, hello{Volume: volume, Companion: companion, Stream: streamCompanion}, read)
 }
 
+// fetch requests the file that h names from host, and passes its content to read, or nil if the file does not exist.
 func (m *Mover) fetch(ctx context.Context, host, address string, h hello, read func(io.Reader) error) error {
 	dial, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
@@ -103,8 +106,8 @@ func (m *Mover) fetch(ctx context.Context, host, address string, h hello, read f
 // matches.
 type verifyingReader struct {
 	from io.Reader
-	left int64
-	sum  hash.Hash
+	left int64     // bytes of content that remain to be read
+	sum  hash.Hash // the checksum of the content so far
 }
 
 // Read implements io.Reader.

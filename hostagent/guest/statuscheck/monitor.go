@@ -14,11 +14,14 @@ import (
 )
 
 const (
-	// Interval is the time between the probes of a guest.
+	// Interval is the time between two probes of a guest. A probe is a network request that checks whether the guest is
+	// alive.
 	Interval = 10 * time.Second
-	// bootInterval replaces Interval until a guest first answers, because scripts wait for that answer.
+	// bootInterval replaces Interval until a guest first answers. It is short because users' scripts wait for the
+	// status check to pass after a launch.
 	bootInterval = time.Second
-	// maxConcurrentCloses bounds the threads that wait in close(2). The kernel needs milliseconds to release a packet socket.
+	// maxConcurrentCloses limits how many probes are closed at once. Closing a probe's socket blocks a thread for
+	// milliseconds.
 	maxConcurrentCloses = 64
 )
 
@@ -32,27 +35,28 @@ type Probe interface {
 
 // Guest describes a running guest.
 type Guest struct {
-	Boot *agentpb.Boot
+	Boot *agentpb.Boot // the control plane's description of this run of the instance
 	// Booted is when the guest last started or rebooted on this host, or zero.
 	Booted time.Time
-	HasCD  bool
+	HasCD  bool // a guest with a CD may be running an installer, and may stay silent for longer
 }
 
 // Config connects a Monitor to its host.
 type Config struct {
 	// NewProbe returns a probe for a guest. If it is nil, guests are simulated.
 	NewProbe func() Probe
-	// RunnableShare returns the share of the time in which a guest can run, from 0 for a paused guest to 1.
+	// RunnableShare returns the fraction of the time in which a guest is allowed to run, from 0 for a paused guest to
+	// 1.
 	RunnableShare func(b *agentpb.Boot) float64
-	// Changed is called when Track has a new result for an instance.
+	// Changed is called when an instance's result has changed. Track returns the new result.
 	Changed func(instance string)
 }
 
 // Monitor probes the running guests of a host.
 type Monitor struct {
 	cfg     Config
-	created time.Time
-	wake    chan struct{}
+	created time.Time     // when the monitor was created
+	wake    chan struct{} // ends Run's wait for the next interval
 
 	mu     sync.Mutex
 	guests map[string]*trackedGuest // by instance
@@ -63,12 +67,12 @@ type Monitor struct {
 type trackedGuest struct {
 	// Monitor.mu guards these fields.
 	Guest
-	verdict verdict
-	stale   bool // the next reply may be from before a reboot
+	verdict verdict // the result of the status check so far
+	stale   bool    // the next reply may be from before a reboot
 
 	// Only Run uses these fields.
 	probe Probe
-	asked time.Time
+	asked time.Time // when the last request was sent
 }
 
 // NewMonitor returns a monitor without guests.
@@ -97,8 +101,8 @@ func (m *Monitor) Track(g Guest) *agentpb.StatusCheck {
 	}
 	t.Guest = g
 
-	// A simulated guest boots at once. Its first report already says so, which saves a write to the Raft log for each
-	// launch.
+	// A simulated guest boots at once, so it passes the check in its first report. A later change of the result would
+	// cost a write to the cluster's database for each launch.
 	if m.cfg.NewProbe == nil && (simulated{}).Ask(g.Boot) == Answered {
 		t.verdict.add(Answered, 0, g.HasCD)
 	}
@@ -116,6 +120,7 @@ func (m *Monitor) Forget(instance string) {
 	m.forget(instance)
 }
 
+// forget stops probing an instance's guest, and leaves its probe for Run to close. The caller holds mu.
 func (m *Monitor) forget(instance string) {
 	t := m.guests[instance]
 	if t == nil {
@@ -124,7 +129,7 @@ func (m *Monitor) forget(instance string) {
 
 	delete(m.guests, instance)
 	m.ended = append(m.ended, t)
-	m.wakeUp() // an open socket keeps a deleted VPC's namespace alive
+	m.wakeUp() // close the probe soon: its open socket would keep the network namespace of a deleted VPC alive
 }
 
 // wakeUp makes Run continue without waiting for the next interval.
@@ -163,7 +168,8 @@ func (m *Monitor) Run(ctx context.Context) {
 	}
 }
 
-// round probes all guests, or only those that have not answered yet. It reports whether there are such guests.
+// probeGuests probes every guest if all is set, and else only the guests whose first answer is still expected. It
+// reports whether any first answer is still expected.
 func (m *Monitor) round(all bool) (waiting bool) {
 	m.mu.Lock()
 	guests := slices.Collect(maps.Values(m.guests))
@@ -177,7 +183,8 @@ func (m *Monitor) round(all bool) (waiting bool) {
 	return waiting
 }
 
-// ask probes a guest if a probe is due, and reports whether the guest's first answer is still expected.
+// probeIfDue probes a guest if all is set or the guest's first answer is still expected. It reports whether that answer
+// is still expected afterwards.
 func (m *Monitor) ask(t *trackedGuest, all bool) (waits bool) {
 	m.mu.Lock()
 	b, stale, due := t.Boot, t.stale, all || t.verdict.awaitsFirstAnswer()
@@ -194,8 +201,8 @@ func (m *Monitor) ask(t *trackedGuest, all bool) (waits bool) {
 	}
 	reply := t.probe.Ask(b)
 
-	// Count only the time in which the guest could have answered. If the agent itself was delayed, it sent no requests
-	// in that time.
+	// Count only the time in which the guest could have answered. The cap leaves out a stall of this process, during
+	// which the guest got no requests.
 	ran := min(time.Since(t.asked), Interval+bootInterval)
 	t.asked = time.Now()
 	if reply != Answered {
@@ -243,6 +250,7 @@ func (m *Monitor) closeEnded() {
 	_ = closing.Wait() // no function fails
 }
 
+// closeAll forgets all guests and closes their probes.
 func (m *Monitor) closeAll() {
 	m.mu.Lock()
 	for instance := range m.guests {
@@ -253,7 +261,8 @@ func (m *Monitor) closeAll() {
 	m.closeEnded()
 }
 
-// simulated is the probe of a guest without a network. The guest answers unless its assignment says that it hangs.
+// simulatedProbe is the probe of a simulated guest, which has no network. The guest answers unless the control plane
+// has told it to simulate a hang.
 type simulated struct{}
 
 // Ask implements Probe.

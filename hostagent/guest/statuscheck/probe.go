@@ -13,26 +13,28 @@ import (
 )
 
 const (
-	// maxFrames bounds the work that a guest can cause in one probe.
+	// maxFrames is how many frames are read from an interface in one probe, so that a guest cannot keep the host busy.
 	maxFrames = 32
-	// maxLearned is how many addresses of an interface on a LAN are probed.
+	// maxLearned is how many IP addresses are remembered and probed for an interface on a physical LAN. Mica does not
+	// assign these addresses, so it learns them from the guest's frames.
 	maxLearned = 4
 )
 
-// On a physical LAN, the router's address is unknown, so the host sends its requests from addresses that belong to no
-// machine. RFC 3927 reserves the first 256 link-local addresses. The sender 0.0.0.0 would look like an address conflict
-// to a guest that is just configuring its address.
+// The source addresses of probes on a physical LAN, where the router's address is unknown. They belong to no machine:
+// the IPv4 address is among the first 256 link-local addresses, which RFC 3927 reserves. The source 0.0.0.0 is avoided,
+// because a guest that is just configuring its address would take the request for an address conflict.
 var (
 	lanSourceIPv4 = netip.MustParseAddr("169.254.0.254")
 	lanSourceIPv6 = netip.MustParseAddr("fe80::f86d:69ff:fe63:6101")
 )
 
-// Network describes the network of a host with real guests.
+// Network has what probes need to know about the host's network. It is not used for simulated guests.
 type Network struct {
 	Prefix string // the prefix of the names of network namespaces and taps
-	// VPC returns an assigned VPC, or nil.
+	// VPC returns the VPC with the given ID, or nil if this host does not have it.
 	VPC func(id string) *agentpb.VPC
-	// LANPort returns the applied network configuration of an interface on a LAN.
+	// LANPort returns how an interface is connected to a physical LAN, including its bridge, or false if that is not
+	// set up yet.
 	LANPort func(eni string) (plan.LANPort, bool)
 	Log     *slog.Logger
 }
@@ -44,22 +46,22 @@ func (n Network) NewProbe() Probe { return &tapProbe{network: n} }
 // tapProbe probes a guest on each of its interfaces. Many guests configure only some of them, so one answer is enough.
 type tapProbe struct {
 	network Network
-	ports   []*port
+	ports   []*port // one for each interface with an open socket
 }
 
-// port is the probe's socket and state for one interface.
+// interfaceProbe is the socket and state with which one of a guest's network interfaces is probed.
 type port struct {
-	id     string
-	socket socket
-	source probeSource
-	mac    net.HardwareAddr // the guest's
+	id     string           // the interface's ID
+	socket socket           // on the interface's tap
+	source probeSource      // the addresses from which the requests are sent
+	mac    net.HardwareAddr // the MAC address of the guest's interface
 	// learned has the addresses that the guest has used on a LAN, the latest first.
 	learned []netip.Addr
 	// hasAnswered means that the guest has answered a request on this interface before, so silence indicates a failure.
 	hasAnswered bool
 }
 
-// Ask implements Probe.
+// Ask returns what the replies to the earlier requests say about the guest, and sends new requests on each interface.
 func (p *tapProbe) Ask(b *agentpb.Boot) Reply {
 	p.ports = slices.DeleteFunc(p.ports, func(o *port) bool {
 		gone := !slices.ContainsFunc(b.Interfaces, func(i *agentpb.Interface) bool { return i.Id == o.id })
@@ -108,7 +110,7 @@ func (p *tapProbe) Close() {
 	p.ports = nil
 }
 
-// portOf returns an interface's port, and opens it if necessary.
+// probeFor returns an interface's probe, and opens its socket if necessary.
 func (p *tapProbe) portOf(i *agentpb.Interface) (*port, error) {
 	if at := slices.IndexFunc(p.ports, func(o *port) bool { return o.id == i.Id }); at >= 0 {
 		return p.ports[at], nil
@@ -136,7 +138,8 @@ func (p *tapProbe) portOf(i *agentpb.Interface) (*port, error) {
 	return o, nil
 }
 
-// drop closes an interface's port, so that the next probe opens the tap that has replaced a deleted tap.
+// drop closes and forgets an interface's probe. If the tap was deleted and created again, the next Ask then opens the
+// new tap.
 func (p *tapProbe) drop(id string) {
 	if at := slices.IndexFunc(p.ports, func(o *port) bool { return o.id == id }); at >= 0 {
 		p.ports[at].socket.close()
@@ -144,8 +147,8 @@ func (p *tapProbe) drop(id string) {
 	}
 }
 
-// routerOf returns the addresses of the subnet's router, as the source of probes. The guest already knows these
-// addresses, so the requests add nothing to its neighbour cache.
+// routerSource returns the addresses of the subnet's router, as the source of probes. The guest already knows the
+// router, so the requests add no entry to its ARP or neighbour cache.
 func (n Network) routerOf(i *agentpb.Interface) (probeSource, error) {
 	for _, s := range n.VPC(i.VpcId).AllSubnets() {
 		if s.Id != i.SubnetId {
@@ -157,9 +160,9 @@ func (n Network) routerOf(i *agentpb.Interface) (probeSource, error) {
 		}
 		router := probeSource{mac: plan.RouterMAC(i.VpcId), ipv4: block.Masked().Addr().Next(), ipv6: plan.RouterLinkLocal}
 
-		// Prefer the router's global IPv6 address. The VPC's namespace does not own the link-local address, and would
-		// answer each reply to it with an ICMP error. The link-local address is only the fallback for a subnet that
-		// gets its IPv6 block while the guest runs.
+		// Prefer the router's global IPv6 address. The kernel does not have the router's link-local address configured
+		// in the VPC's network namespace, and would answer each reply to it with an ICMP error. The link-local address
+		// is only the fallback for a subnet that gets its IPv6 block while the guest runs.
 		if block6, err := netip.ParsePrefix(s.Ipv6Cidr); err == nil {
 			router.ipv6 = block6.Masked().Addr().Next()
 		}
@@ -169,8 +172,8 @@ func (n Network) routerOf(i *agentpb.Interface) (probeSource, error) {
 	return probeSource{}, fmt.Errorf("the subnet %s is not assigned to this host", i.SubnetId)
 }
 
-// bridgeOf returns the source of probes for an interface on a LAN. It has the MAC address of the interface's bridge, so
-// that the replies end there and are not flooded to the LAN.
+// lanSource returns the source addresses of probes for an interface on a LAN. The MAC address is that of the
+// interface's bridge, so that the bridge takes the replies itself and does not flood them to the LAN.
 func (n Network) bridgeOf(i *agentpb.Interface) (probeSource, error) {
 	port, planned := n.LANPort(i.Id)
 	if !planned {
@@ -179,7 +182,8 @@ func (n Network) bridgeOf(i *agentpb.Interface) (probeSource, error) {
 	return probeSource{mac: port.Bridge.MAC, ipv4: lanSourceIPv4, ipv6: lanSourceIPv6}, nil
 }
 
-// listen reads the frames that arrived since the previous probe, and reports whether they show a configured interface.
+// readFrames reads the frames that arrived since the previous probe, and reports whether they show that the guest is
+// alive. That takes a reply to a probe or, on a LAN, any frame in which the guest claims an IP address.
 func (o *port) listen(i *agentpb.Interface) (heard bool) {
 	var buffer [headersLength]byte
 	for range maxFrames {
@@ -214,7 +218,8 @@ func (o *port) learn(c claim) {
 	o.learned = slices.Insert(others[:min(len(others), maxLearned-1)], 0, c.address)
 }
 
-// ask sends a request for each address that the guest should have.
+// sendRequests sends a request for each address that the guest should have. On a LAN where no address is known yet, it
+// only checks that the tap still exists.
 func (o *port) ask(i *agentpb.Interface) error {
 	targets := o.learned
 	if i.Lan == nil {
@@ -231,8 +236,8 @@ func (o *port) ask(i *agentpb.Interface) error {
 	return nil
 }
 
-// assignedAddresses returns the first address of each family. In an IPv6-only subnet, a guest may ignore its link-local
-// IPv4 address.
+// assignedAddresses returns the interface's primary IPv4 address and its first IPv6 address. Both are probed, because
+// in an IPv6-only subnet the IPv4 address is link-local, and a guest may not configure it.
 func assignedAddresses(i *agentpb.Interface) (addresses []netip.Addr) {
 	if a, err := netip.ParseAddr(i.PrivateIp); err == nil {
 		addresses = append(addresses, a)

@@ -10,15 +10,17 @@ import (
 	"github.com/micacloud/mica/netplane/kernel/netns"
 )
 
-// bufferBytes has room for a few frames. The kernel drops what a guest sends beyond that between two probes.
+// bufferBytes is the size of a socket's receive buffer, enough for a few frames. If a guest sends more between two
+// reads, the kernel drops the excess.
 const bufferBytes = 8 << 10
 
-// socket is a packet socket (AF_PACKET), which sends and receives raw Ethernet frames, on a guest's tap device. Its
-// frames go straight to the guest, and it sees the guest's frames before the bridge and the firewall do. It never
-// blocks, so it is not registered with Go's poller.
+// socket is a packet socket (AF_PACKET), which sends and receives raw Ethernet frames. It is bound to a tap device, the
+// host's end of a guest's network interface. Frames sent on it go straight to the guest, and it receives the guest's
+// frames before the bridge and the firewall do. It never blocks, so it is not registered with Go's poller.
 type socket int
 
-// openSocket opens a socket on a link in a named network namespace.
+// openSocket opens a socket on a link (a network device) in a named network namespace. It receives the guest's replies
+// in ARP and IPv6 neighbour discovery and, with withRequests, also the guest's requests.
 func openSocket(namespace, link string, withRequests bool) (socket, error) {
 	// With protocol 0, the socket receives nothing until it has its filter and is bound.
 	fd := -1
@@ -38,7 +40,7 @@ func openSocket(namespace, link string, withRequests bool) (socket, error) {
 	return s, nil
 }
 
-// bind attaches the filter to the socket, and binds the socket to a link.
+// bind binds the socket to a link, with a packet filter that passes only the frames that openSocket describes.
 func (s socket) bind(link string, withRequests bool) error {
 	// Get the link's index with an ioctl. net.InterfaceByName would list all links of the namespace on every call.
 	request, err := unix.NewIfreq(link)
@@ -75,7 +77,8 @@ func (s socket) bind(link string, withRequests bool) error {
 	return unix.Bind(int(s), &unix.SockaddrLinklayer{Protocol: all, Ifindex: int(request.Uint32())})
 }
 
-// send fails if the link is down or was deleted. A full queue is no error: it means that the guest does not read its frames.
+// send sends a frame to the guest, and fails if the link is down or was deleted. A full queue is no error, because it
+// is the guest's fault: the guest does not read its frames.
 func (s socket) send(frame []byte) error {
 	_, err := unix.Write(int(s), frame)
 	if errors.Is(err, unix.ENOBUFS) || errors.Is(err, unix.EAGAIN) {
@@ -84,7 +87,7 @@ func (s socket) send(frame []byte) error {
 	return err
 }
 
-// receive returns the next frame in buffer, or nil if there is none.
+// receive reads the next frame into buffer and returns it, or returns nil if no frame is waiting.
 func (s socket) receive(buffer []byte) []byte {
 	n, err := unix.Read(int(s), buffer)
 	if err != nil {

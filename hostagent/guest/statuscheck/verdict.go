@@ -1,6 +1,6 @@
-// Package statuscheck asks a host's running guests whether they are alive, as EC2's instance status check does: with an
-// ARP request or a neighbour solicitation. A guest's kernel answers these without any program, and security groups and
-// IP firewalls do not see them. See DESIGN.md.
+// Package statuscheck asks a host's running guests whether they are alive, as EC2's instance status check does. Each
+// probe is an ARP request, or its IPv6 counterpart, a neighbour solicitation. The guest's kernel answers these by
+// itself, and they pass security groups and IP firewalls. See DESIGN.md.
 package statuscheck
 
 import (
@@ -9,7 +9,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// How long a guest may be silent. Only the time in which it could have answered counts.
+// How long a guest may be silent before it fails the check. Only the time in which it could have answered counts.
 const (
 	// silenceLimit applies to a guest that has answered before. It allows for the last part of a shutdown before a
 	// reboot, when the network is already down.
@@ -17,7 +17,8 @@ const (
 	// bootLimit applies until a guest first answers. It allows for a file system check, or the first boot of Windows.
 	bootLimit = 20 * time.Minute
 
-	// A guest with a CD may run an installer, which waits for a person before and while it configures the network.
+	// These two replace the limits above for a guest with a CD. It may run an installer, which waits for a person's
+	// input while the network is still down.
 	silenceLimitWithCD = time.Hour
 	bootLimitWithCD    = 24 * time.Hour
 )
@@ -33,7 +34,8 @@ const (
 	Answered
 	// Silent means that the guest was asked for an address that it should have, and has not answered.
 	Silent
-	// Unheard means that the guest is on a LAN, has sent nothing, and has no known address at which it answers.
+	// Unheard means that the guest has sent nothing, but could not be asked properly: it is on a physical LAN, where
+	// the host knows no address at which it answers.
 	Unheard
 )
 
@@ -41,12 +43,13 @@ const (
 // already running when monitoring began.
 type verdict struct {
 	result  agentpb.StatusCheck_Result
-	silence time.Duration
+	silence time.Duration // how long the guest was able to run without answering
 }
 
-// boot records that the guest has started or rebooted.
+// recordBoot records that the guest has started or rebooted.
 func (v *verdict) boot() {
-	// A guest that reboots again and again without ever answering gets no more time.
+	// The time limit starts again only if the guest was not already failing to answer since a boot. A guest in a reboot
+	// loop thus fails the check.
 	if v.result != agentpb.StatusCheck_BOOTING && v.result != agentpb.StatusCheck_NEVER_ANSWERED {
 		*v = verdict{result: agentpb.StatusCheck_BOOTING}
 	}
@@ -66,7 +69,7 @@ func (v *verdict) add(reply Reply, ran time.Duration, hasCD bool) {
 	case reply == Failed:
 		return
 	case reply == Unheard && v.result != agentpb.StatusCheck_BOOTING:
-		return // a healthy guest can be quiet for a long time, but not while it joins a network
+		return // a healthy guest on a LAN can be quiet for a long time, so its silence counts only while it boots
 	}
 
 	forSilence, forBoot := silenceLimit, bootLimit
@@ -74,7 +77,7 @@ func (v *verdict) add(reply Reply, ran time.Duration, hasCD bool) {
 		forSilence, forBoot = silenceLimitWithCD, bootLimitWithCD
 	}
 
-	// A guest that was found running may be in the middle of a boot, so it also gets the longer limit.
+	// A guest that was already running when monitoring began may still be booting, so it also gets the boot limit.
 	v.silence += ran
 	switch {
 	case v.awaitsFirstAnswer() && v.silence >= forBoot:

@@ -29,24 +29,26 @@ import (
 // Mode is a way to run guest code. It is both the operator's setting and the outcome in a Result.
 type Mode string
 
-// The modes. Auto lets the probe decide, and never appears in a Result.
+// The modes.
 const (
-	Auto Mode = "auto"
-	KVM  Mode = "kvm"
-	TCG  Mode = "tcg"
+	Auto Mode = "auto" // let the probe decide; never appears in a Result
+	KVM  Mode = "kvm"  // run guest code directly on the processor
+	TCG  Mode = "tcg"  // emulate the processor in software
 )
 
-// Limit is how much CPU time the probe may use under KVM. Hardware needs tens of milliseconds, and starting QEMU is most of
-// the rest. A busy host or a cold disk cache adds to the wall time, but hardly to the CPU time.
+// CPUTimeLimit is how much CPU time the probe may use under KVM. With working KVM, the guest needs tens of
+// milliseconds, and most of the probe's time goes to starting QEMU. CPU time is measured because, unlike wall time, it
+// hardly grows on a busy host or with a cold disk cache.
 const Limit = 3 * time.Second
 
-// attemptTimeouts is the wall time that each attempt of the probe may take. The first attempt warms the disk cache for
-// the second.
+// attemptTimeouts is the wall time that each attempt of the probe may take. If the first attempt times out on a cold
+// disk cache, it has loaded QEMU's files for the second.
 var attemptTimeouts = []time.Duration{Limit, 5 * Limit}
 
 // rhelQEMU is where Red Hat's distributions install QEMU, outside of PATH.
 var rhelQEMU = "/usr/libexec/qemu-kvm" // tests override it
 
+// kvmDevice is the device through which programs use KVM.
 var kvmDevice = "/dev/kvm" // tests override it
 
 // Result says whether this host uses KVM or TCG, and why.
@@ -54,7 +56,7 @@ type Result struct {
 	Accel    Mode          `json:"accel"`       // KVM or TCG
 	Duration time.Duration `json:"duration_ns"` // how long the probe took; 0 when none ran
 	Reason   string        `json:"reason"`      // a sentence for the operator
-	// Degraded is set by Cached if KVM passed the probe on this host before, and did not now.
+	// Degraded is set by MeasureCached if KVM passed the probe on this host before, and did not now.
 	Degraded bool `json:"-"`
 
 	probeErr error // why the probe's last attempt failed; nil if it passed or was not needed
@@ -68,12 +70,13 @@ var (
 	ErrTooSlow = errors.New("too slow")
 	// ErrUnusable means that the operator requires KVM, but KVM cannot run guests at all.
 	ErrUnusable = errors.New("KVM is not usable")
-	// errCPUTime is an ErrTooSlow for a probe that used too much CPU time. A busy host cannot cause that.
+	// errCPUTime is an ErrTooSlow for a probe that used too much CPU time. A busy host cannot cause that, so it proves
+	// that KVM is slow.
 	errCPUTime = fmt.Errorf("%w: the probe was stopped after %v of CPU time", ErrTooSlow, Limit)
 )
 
-// Program returns the QEMU binary for guests of an architecture. qemu is the operator's setting. If it is empty or the
-// default name, Program also tries Red Hat's location.
+// Program returns the QEMU binary for guests of an architecture. qemu is the program that the operator has configured.
+// If it is empty or the default name, Program also tries Red Hat's location.
 func Program(arch cpuarch.Arch, qemu string) string {
 	usual := arch.Emulator()
 	if qemu = cmp.Or(qemu, usual); qemu == usual && arch.IsNative() && lookPath(qemu) == "" && lookPath(rhelQEMU) != "" {
@@ -82,9 +85,9 @@ func Program(arch cpuarch.Arch, qemu string) string {
 	return qemu
 }
 
-// Measure chooses between KVM and TCG. qemu is the operator's setting, as for Program. The mode Auto falls back to TCG
-// if all attempts of the probe fail. The mode KVM uses KVM even if it is slow, and returns ErrUnusable if KVM does not
-// work at all.
+// Measure chooses between KVM and TCG by running the probe with qemu, the QEMU program that the operator has
+// configured, if any. The mode Auto falls back to TCG if all attempts of the probe fail. The mode KVM uses KVM even if
+// it is slow, and returns ErrUnusable if KVM does not work at all.
 func Measure(ctx context.Context, qemu string, mode Mode) (Result, error) {
 	switch mode {
 	case TCG:
@@ -136,7 +139,7 @@ func checkKVMDevice(path string) error {
 }
 
 // Probe boots the probe guest under KVM or TCG, and returns how long QEMU ran. It returns ErrTooSlow if it had to stop
-// QEMU: after limit of wall time or, under KVM, after Limit of CPU time.
+// QEMU: after limit of wall time or, under KVM, after CPUTimeLimit of CPU time.
 func Probe(ctx context.Context, qemu string, mode Mode, limit time.Duration) (time.Duration, error) {
 	disk, err := os.CreateTemp("", "mica-probe-*.img")
 	if err != nil {
@@ -186,7 +189,8 @@ func Probe(ctx context.Context, qemu string, mode Mode, limit time.Duration) (ti
 	case probing.Err() != nil:
 		return took, fmt.Errorf("%w: the probe was stopped after %v", ErrTooSlow, limit)
 	case exited && mode == KVM && exit.Sys().(syscall.WaitStatus).Signal() == syscall.SIGKILL:
-		// The host may be short of memory. That says nothing about KVM.
+		// The kernel may have killed QEMU for lack of memory. That does not show that KVM is broken, so it counts as a
+		// timeout.
 		return took, fmt.Errorf("%w: the probe was killed after %v", ErrTooSlow, took.Round(time.Millisecond))
 	case err == nil:
 		return took, errors.New("QEMU exited without running the probe")
@@ -197,7 +201,7 @@ func Probe(ctx context.Context, qemu string, mode Mode, limit time.Duration) (ti
 // waitForCPUTime returns true when a process has used limit of CPU time, and false if the process or ctx ends first.
 // RLIMIT_CPU is no substitute: it counts clock ticks, which in a busy virtual machine add up to much more than the CPU time.
 func waitForCPUTime(ctx context.Context, pid int, limit time.Duration) bool {
-	clock := int32(^pid<<3 | 2) // the ID that clock_getcpuclockid(3) returns
+	clock := int32(^pid<<3 | 2) // the ID of the process's CPU-time clock, computed as clock_getcpuclockid(3) does
 
 	for {
 		var used unix.Timespec
@@ -215,16 +219,16 @@ func waitForCPUTime(ctx context.Context, pid int, limit time.Duration) bool {
 
 // cachedResult is a stored Result, with the conditions under which it stays valid.
 type cachedResult struct {
-	// Boot is the kernel's boot ID. Older releases cached the result of a single slow attempt. They used another JSON
-	// key, so their entries never match.
+	// Boot is the kernel's boot ID, which changes when the host reboots. Its JSON key differs from that of older
+	// releases on purpose: they cached the result of a single slow attempt, and their entries must not match.
 	Boot   string `json:"boot_id"`
-	Device string // the fingerprint of /dev/kvm
-	QEMU   string // QEMU's path and fingerprint
-	Mode   Mode
+	Device string // the fileFingerprint of /dev/kvm
+	QEMU   string // QEMU's path and fileFingerprint
+	Mode   Mode   // the operator's setting
 	Result Result
 }
 
-// Cached is like Measure, but stores a slow result in file, and records in a second file that KVM has worked.
+// MeasureCached is like Measure, but remembers in file that KVM is too slow, and in a second file that KVM has worked.
 //
 // A probe that ran out of CPU time is not repeated until the host reboots, or QEMU or /dev/kvm changes. No other
 // failure is cached. Once KVM has passed on this host, a slow probe no longer selects TCG, and every failure is
@@ -263,7 +267,8 @@ func Cached(ctx context.Context, file, qemu string, mode Mode) (Result, error) {
 	return r, writeCacheFile(file, b)
 }
 
-// degraded adjusts the result of a failed probe for a host on which KVM has worked before.
+// markDegraded adjusts the result of a failed probe for a host on which KVM has worked before. If the probe was only
+// slow, KVM is still used.
 func degraded(r Result) Result {
 	r.Degraded = true
 	if errors.Is(r.probeErr, ErrTooSlow) {
@@ -283,11 +288,13 @@ func writeCacheFile(file string, content []byte) error {
 	return nil
 }
 
+// bootID returns the kernel's random ID of the current boot, or "" if it cannot be read.
 func bootID() string {
 	b, _ := os.ReadFile("/proc/sys/kernel/random/boot_id")
 	return strings.TrimSpace(string(b))
 }
 
+// lookPath returns the path of an executable, or "" if it is not found.
 func lookPath(program string) string {
 	p, _ := exec.LookPath(program)
 	return p

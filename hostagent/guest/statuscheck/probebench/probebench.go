@@ -1,5 +1,6 @@
-// Package probebench measures the CPU time of a host's status checks. The taps and the monitor are real. A goroutine on
-// each tap answers in place of a guest, and its time is included. The time that a vCPU needs to wake up is not.
+// Package probebench measures the CPU time that a host spends on status checks, the ARP requests that test whether its
+// guests are alive. It uses the real monitor and real taps (virtual network devices), but no guests: a goroutine
+// answers on each tap. The result includes the time of these goroutines, but not the cost of waking a real guest's CPU.
 package probebench
 
 import (
@@ -24,6 +25,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
+// The made-up IDs of the VPC and the subnet that all guests are in.
 const vpcID, subnetID = "vpc-0123456789abcdef0", "subnet-0123456789abcdef0"
 
 // Run returns the share of a CPU core that this process uses during the given number of probe rounds, after all guests
@@ -83,6 +85,7 @@ func Run(ctx context.Context, guests, rounds int) (share float64, err error) {
 	return (cpuTime() - used).Seconds() / time.Since(began).Seconds(), nil
 }
 
+// newBoots returns the descriptions of made-up guests, each with one network interface.
 func newBoots(guests int) (boots []*agentpb.Boot) {
 	address := netip.MustParseAddr("10.0.1.0")
 	for n := range guests {
@@ -95,7 +98,8 @@ func newBoots(guests int) (boots []*agentpb.Boot) {
 	return boots
 }
 
-// startGuests creates a tap for each boot, and answers on it. Call stop even after an error.
+// startGuests creates a tap for each guest in boots, and starts a goroutine that answers on it and counts in replies.
+// Call stop even after an error.
 func startGuests(ctx context.Context, namespace *nstest.NS, prefix string, boots []*agentpb.Boot, replies *atomic.Int64) (stop func(), err error) {
 	var taps []*os.File
 	var answering sync.WaitGroup
@@ -175,6 +179,7 @@ func answer(tap *os.File, replies *atomic.Int64) {
 	}
 }
 
+// cpuTime returns the user and system CPU time that this process has used.
 func cpuTime() time.Duration {
 	var usage unix.Rusage
 	_ = unix.Getrusage(unix.RUSAGE_SELF, &usage) // it fails only for invalid arguments
