@@ -7,13 +7,13 @@ import "context"
 type Backuper interface {
 	// BeginBackup creates the checkpoint and exports the disks over NBD (Network Block Device). It returns the backup's
 	// name and an export for each disk. If a backup is already in progress, BeginBackup returns that backup instead,
-	// with an empty export for each disk that it does not include. The guest may be paused. If it has ended, the error
-	// is ErrState.
+	// with an empty export for each disk that the earlier backup lacks. epoch is the guest's boot number. A paused
+	// guest can be backed up; for a guest that has ended, the error is ErrState.
 	BeginBackup(ctx context.Context, instance string, epoch int64, b Backup) (name string, views []BackupExport, err error)
 
-	// EndBackup ends the backup, and succeeds if there is none. If use is true, it deletes the checkpoints
-	// named in earlier, and returns the definition of this backup's checkpoint for the next incremental backup.
-	// Otherwise it deletes this backup's checkpoint.
+	// EndBackup ends the named backup, and succeeds if there is none. use says whether later incremental backups will
+	// start from this one. If so, EndBackup deletes the checkpoints named in earlier, and returns the definition of
+	// this backup's checkpoint (moment). If not, it deletes this backup's checkpoint.
 	EndBackup(ctx context.Context, instance string, epoch int64, name string, use bool, earlier []string) (moment string, err error)
 }
 
@@ -21,7 +21,8 @@ type Backuper interface {
 type Backup struct {
 	Name  string // also names the backup's checkpoint
 	Disks []BackupDisk
-	// SkipFreeze skips freezing the guest's file systems, which would stay frozen if the agent died before the thaw.
+	// SkipFreeze lets the guest's file systems keep writing while the checkpoint is created. Freezing them makes the
+	// backup consistent, but they would stay frozen if Mica's host agent died before it thawed them.
 	SkipFreeze bool
 	// InFirmware means that the guest has just been rebooted for the backup. The checkpoint must follow quickly, before
 	// the operating system starts again.
@@ -33,7 +34,7 @@ type BackupDisk struct {
 	Export          string // the name of the disk's NBD export
 	Since           string // the earlier checkpoint that an incremental backup starts from; empty for a full backup
 	SinceDefinition string // the definition of that checkpoint, as EndBackup returned it
-	Path            string // the same as Disk.Path
+	Path            string // identifies the guest's disk by its Disk.Path: a file, or an image in Ceph
 	Raw             bool   // the disk is in raw format, which cannot store a bitmap of changed blocks
 	Scratch         string // a file for the old content of blocks that the guest overwrites; the caller removes it after EndBackup
 	// Passphrase is set if the disk is encrypted. The scratch file is then encrypted with it too.
@@ -42,8 +43,8 @@ type BackupDisk struct {
 
 // BackupExport says where to read a disk's backup over NBD. Socket is empty if the disk is not exported.
 type BackupExport struct {
-	Socket string
-	Export string
+	Socket string // the path of the NBD server's Unix socket
+	Export string // the name to request from that server
 	// Bitmap names the dirty bitmap that marks the blocks changed since the earlier checkpoint. It is empty if the
 	// changes are unknown.
 	Bitmap string

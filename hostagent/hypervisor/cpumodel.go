@@ -8,22 +8,23 @@ import (
 
 // CPUModel is a virtual CPU that is the same on every host that can run it.
 type CPUModel struct {
-	Name     string   // one of Processor.Models; empty passes the host's processor through
-	Features []string // in addition to those of the named model
+	Name     string   // one of Processor.Models; if empty, the guest sees the host's own processor
+	Features []string // CPU flags, such as avx2, in addition to those of the named model
 }
 
 // Processor describes the virtual CPUs that a host can give to guests, in libvirt's names.
 type Processor struct {
-	Vendor   string
+	Vendor   string   // such as AMD or Intel
 	Models   []string // named 64-bit models, the best one first
-	Features []string // the features that do not block a migration, sorted, without NestedFeatures
-	// NestedFeatures are the features that only nested virtualization needs, sorted.
+	Features []string // the host's CPU flags, sorted, except NestedFeatures and those that block a migration
+	// NestedFeatures are the CPU flags that a guest needs only to run virtual machines itself, sorted.
 	NestedFeatures []string
 }
 
 // CPUModeler is a hypervisor that can give guests a CPUModel.
 type CPUModeler interface {
-	// Processor returns what this host can run. The result is zero on an architecture without CPU models.
+	// Processor returns the virtual CPUs that this host can provide with the accelerator a (KVM or emulation). The
+	// result is zero on an architecture without CPU models.
 	Processor(ctx context.Context, a Accel) (Processor, error)
 }
 

@@ -9,12 +9,12 @@ type CPUSharer interface {
 	ShareCPU(ctx context.Context, instance string, share CPUShare) error
 }
 
-// CPUShare describes how much of the host's shared CPUs a guest may use.
+// CPUShare describes how much CPU time a guest without dedicated cores may use.
 type CPUShare struct {
-	// VCPUs and Burstable determine the guest's scheduling weight, which matters only while guests compete for CPU
-	// time.
+	// VCPUs is the guest's number of virtual CPUs. Its scheduling weight grows with that number, and matters only while
+	// guests compete for CPU time.
 	VCPUs     int
-	Burstable bool
+	Burstable bool // the instance type, such as t3, is meant to be mostly idle, and gets a lower weight
 	// Limit is the fraction of a CPU that each vCPU may use, even on an idle host. 0 is no limit.
 	Limit float64
 }

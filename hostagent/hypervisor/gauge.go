@@ -8,29 +8,32 @@ type LoadGauge interface {
 	ReadLoad() (LoadCounters, error)
 }
 
-// LoadCounters are the load of a host at one moment. The times are counters, and only their differences have a meaning.
+// LoadCounters are the load of a host at one moment. The durations are running totals, so only the difference between
+// two readings has a meaning.
 type LoadCounters struct {
-	CPUs       int
+	CPUs       int           // the number of processors that Busy and Idle cover
 	Busy, Idle time.Duration // summed over all processors
 	// MemoryKiB is the host's memory, and AvailableKiB the part that programs could still use without swapping.
 	MemoryKiB, AvailableKiB int64
-	Guests                  map[string]GuestCounters // by instance
+	Guests                  map[string]GuestCounters // by instance ID
 }
 
 // GuestCounters are the counters of one guest's QEMU process.
 type GuestCounters struct {
-	Busy        time.Duration
-	Waiting     time.Duration // time that its threads waited for a processor; decreases when a thread ends
-	ResidentKiB int64
+	Busy        time.Duration // CPU time that it has used
+	Waiting     time.Duration // time that its current threads have waited for a processor, so it drops when a thread exits
+	ResidentKiB int64         // its memory that is in RAM
 }
 
 // MemoryGauge is a hypervisor that measures the host's memory.
 type MemoryGauge interface {
-	// ReadMemory does not wait for the hypervisor or for any guest. Values that the kernel does not provide are 0.
+	// ReadMemory reads the kernel's memory statistics, without waiting for the hypervisor or for any guest. Values that
+	// the kernel does not provide are 0.
 	ReadMemory() Memory
 }
 
-// Memory describes a host's memory at one moment, without its huge pages.
+// Memory describes a host's memory at one moment. It excludes the huge pages that are reserved for guests with
+// dedicated cores.
 type Memory struct {
 	// AvailableKiB is the part of TotalKiB that programs could still use without swapping.
 	TotalKiB, AvailableKiB int64

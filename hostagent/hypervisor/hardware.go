@@ -13,36 +13,38 @@ type Nesting int
 // The settings of nested virtualization.
 const (
 	NestingHostDefault Nesting = iota // follow Host.Nested
-	NestingOn
-	NestingOff
+	NestingOn                         // the guest can run virtual machines
+	NestingOff                        // the guest cannot run virtual machines
 )
 
 // Host holds the settings that all guests of a host share.
 type Host struct {
 	// Arch is the architecture of all guests of the host. Empty means x86-64.
 	Arch cpuarch.Arch
-	// GuestCPUs lists the processors that guests may run on, such as "4-7". It is set on a board with several kinds of cores,
-	// and names cores of one kind. Empty means all processors.
+	// GuestCPUs lists the processors that guests may run on, such as "4-7". Empty means all processors. On a host with
+	// fast and slow cores, it names cores of one kind, because a guest cannot move between the kinds.
 	GuestCPUs string
 	Emulator  string // absolute path of QEMU; empty lets libvirt choose
-	// CPU identifies the host's processor, such as "AuthenticAMD 25-1-1". It is empty under TCG, where guests do not
-	// see that processor.
+	// CPU identifies the host's processor by vendor, family, model and stepping, such as "AuthenticAMD 25-1-1". It is
+	// empty if guests are emulated in software (TCG), because they then do not see that processor.
 	CPU string
-	// Nested gives nested virtualization to guests that do not specify it.
+	// Nested lets guests with NestingHostDefault run virtual machines.
 	Nested bool
 	// MemorySharing lets the kernel merge identical pages of different guests.
 	MemorySharing bool
-	// Owner is recorded in every guest's definition.
+	// Owner is this installation of Mica. It is recorded in every guest's definition.
 	Owner Owner
 }
 
-// Owner identifies the installation of Mica that runs a guest. Two clouds on one machine can have the same name prefix.
+// Owner identifies the installation of Mica that runs a guest. The guest's name cannot tell that, because two
+// installations on one machine may name their guests alike.
 type Owner struct {
-	HostID  string
-	DataDir string // absolute
+	HostID  string // the host's ID in that installation
+	DataDir string // the absolute path of the installation's data directory
 }
 
-// AMD reports whether the processor is AMD's, or Hygon's, which reports its cores and threads in the same way.
+// AMD reports whether the host's processor is made by AMD or by Hygon. Hygon's processors describe their cores and
+// threads as AMD's do.
 func (h Host) AMD() bool {
 	return strings.HasPrefix(h.CPU, "AuthenticAMD") || strings.HasPrefix(h.CPU, "HygonGenuine")
 }

@@ -5,8 +5,8 @@ package hypervisor
 type HostDevice struct {
 	ID string // the ID in the host's inventory of devices
 
-	// Sorted addresses, such as 0000:01:00.0, of PCI functions that can only be passed through together (an IOMMU
-	// group).
+	// PCI has the sorted addresses, such as 0000:01:00.0, of PCI functions that the hardware cannot isolate from each
+	// other (an IOMMU group). They can only be passed through together.
 	PCI  []string
 	MDev string     // the UUID of a mediated device, which is a slice of a device such as a GPU
 	USB  USBAddress // where the device is connected now
@@ -22,11 +22,11 @@ type HostDevice struct {
 	// AddressBits is the width of the addresses that the device's IOMMU can translate, or 0 if there is no limit. The
 	// IOMMU maps the addresses of the device's memory accesses to the guest's memory.
 	AddressBits int
-	// NUMANode is the host's node that the device is connected to, or -1 if that is not known.
+	// NUMANode is the group of the host's cores and memory that is closest to the device, or -1 if that is not known.
 	NUMANode int
 }
 
-// Key implements Device.
+// Key implements Device: it returns the ID, which tells a guest's host devices apart.
 func (d HostDevice) Key() string { return d.ID }
 
 // VFIO reports whether the device is passed through with the kernel's VFIO framework. Such a device accesses the
@@ -44,7 +44,7 @@ type USBAddress struct {
 
 // AssignedDevice is a HostDevice that is assigned to a guest.
 type AssignedDevice struct {
-	ID string
+	ID string // HostDevice.ID
 	// USB is the address at which the guest was given a USB device. It is zero while the device is unplugged.
 	USB USBAddress
 }

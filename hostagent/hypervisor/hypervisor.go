@@ -17,9 +17,10 @@ import (
 
 // Hypervisor runs the guests of one host. All methods are safe for concurrent use, and return when their context ends.
 type Hypervisor interface {
-	// Start creates the guest and leaves it paused: its process and sockets exist and its tap devices are open, but it
-	// has not executed any instruction. Start is idempotent for the same instance and epoch, and starts the guest again
-	// if it ended before it was resumed. It fails with ErrEpoch while the instance has a guest of another epoch.
+	// Start creates the guest and leaves it paused: its process and sockets exist and its tap devices (see NIC) are
+	// open, but it has not executed any instruction. Start is idempotent for the same instance and epoch, and starts
+	// the guest again if it ended before it was resumed. It fails with ErrEpoch while the instance has a guest of
+	// another epoch.
 	Start(ctx context.Context, spec Spec) error
 
 	// Observe returns all of Mica's guests on this host. If instance is not empty, it returns only that instance's
@@ -44,7 +45,7 @@ type Hypervisor interface {
 	Plug(ctx context.Context, instance string, epoch int64, d Device, want DeviceState) error
 }
 
-// Describer is a hypervisor that can describe a guest for debugging. Both implementations can.
+// Describer is a hypervisor that can describe a guest for debugging.
 type Describer interface {
 	// Describe returns the guest's definition, and commands to inspect it.
 	Describe(ctx context.Context, instance string) (Description, error)
@@ -81,12 +82,12 @@ var (
 
 // Spec describes the guest to start.
 type Spec struct {
-	Instance  string
-	Epoch     int64
+	Instance  string // the instance's ID
+	Epoch     int64  // the boot's number, which grows with each boot of the instance
 	VCPUs     int
 	MemoryMiB int64
 	Accel     Accel
-	Machine   string // a machine type from MachineTypeLister; empty for the default
+	Machine   string // the virtual chipset, one of MachineTypeLister.Machines; empty for the default
 	UEFI      *UEFI  // nil boots with a BIOS
 	Disks     []Disk // the guest boots from the first disk
 	NICs      []NIC
@@ -103,26 +104,27 @@ type Spec struct {
 	Peripherals
 	HyperV bool // imitate Hyper-V's interfaces ("enlightenments"), which speed up Windows; ignored without KVM
 	// Template means that the guest boots only to have its memory saved, so that later instances can start from that
-	// memory. Its SMBIOS serial number then marks it as a template instead of an EC2 instance.
+	// memory. The serial number in its firmware's tables (SMBIOS) tells the software in the guest so.
 	Template bool
 
-	Pinning   *Pinning // dedicated cores; nil runs the guest on the host's shared CPUs
-	Burstable bool     // the guest gets a lower CPU weight, if the host can set weights
+	Pinning   *Pinning // host cores for this guest only; nil runs it on the CPUs that guests share
+	Burstable bool     // the guest gets less CPU time than others when they compete, if the host supports that
 
 	// Threads is the number of threads per core, and must divide VCPUs. All cores are in one socket. 0 gives each vCPU
 	// its own socket.
 	Threads int
-	Nesting Nesting
+	Nesting Nesting // whether the guest can run virtual machines itself
 	// CPUModel is the guest's processor. The zero value passes the host's processor through.
 	CPUModel CPUModel
-	// IOThreads is the number of threads that serve the disks, including those plugged later. 0 leaves them to QEMU's main loop.
+	// IOThreads is the number of QEMU's threads that serve the disks, including disks that are plugged in later. With
+	// 0, QEMU's main thread serves the disks.
 	IOThreads int
 
-	// The rest is set by the hypervisor, not by the caller.
-	Host   Host
-	Tuning Tuning
-	// IdleIOThreads keeps the disks in QEMU's main loop. The I/O threads still exist, because a migration cannot change
-	// their number.
+	// The remaining fields are set by the hypervisor, not by the caller.
+	Host   Host   // the settings that all guests of this host share
+	Tuning Tuning // the guest's host CPUs and scheduling weight
+	// IdleIOThreads has QEMU's main thread serve the disks although the guest has I/O threads. Those threads must still
+	// exist, because a migration cannot change their number.
 	IdleIOThreads bool
 }
 
@@ -135,19 +137,20 @@ const (
 	TCG Accel = "tcg"
 )
 
-// Disk is a volume attached to a guest. Its format is always stated and never detected. A guest could otherwise write a
-// qcow2 header to a raw disk, and name any file of the host as its backing file.
+// Disk is a volume attached to a guest. Its format is always stated. If QEMU detected the format, a guest could write a
+// qcow2 header to a raw disk, and read any file of the host by naming it as the backing file.
 type Disk struct {
-	Path    string // the file, or POOL/IMAGE for Ceph
+	Path    string // the file, or the name of a Ceph image as POOL/IMAGE
 	Ceph    *Ceph  // nil for a file
 	Format  string // qcow2 or raw
-	Socket  string // the NBD server of a backing disk without a Path; see DiskLoader
+	Socket  string // for a backing disk without a Path: the Unix socket of the Network Block Device server with its data
 	Backing *Disk  // the disk that supplies the blocks that this disk has not written; nil if there is none
 	Serial  string // shown to the guest, at most 20 bytes; empty for none
 	// Passphrase opens an encrypted qcow2 file. It is empty if the file is not encrypted.
 	Passphrase Passphrase
 	Shape
-	// Hotplugged keeps the disk on virtio in a guest with Compatible hardware, so that it can be unplugged.
+	// Hotplugged makes this a virtio disk even in a guest whose other disks are emulated SATA (Compatible), because
+	// SATA disks cannot be unplugged.
 	Hotplugged bool
 	// Name is the preferred device name, such as vdb. It only orders the disks, because the guest names them in the
 	// order in which it finds them. If Name is empty or taken, the disk gets the first free name.
@@ -156,15 +159,15 @@ type Disk struct {
 
 // Ceph says how QEMU connects to the Ceph cluster that stores a disk.
 type Ceph struct {
-	Config string // path of ceph.conf
-	User   string
-	Key    Passphrase // the user's secret, as bytes
+	Config string     // path of ceph.conf
+	User   string     // the Ceph user to authenticate as
+	Key    Passphrase // that user's secret key, as raw bytes
 }
 
 // Passphrase opens an encrypted disk. Formatting it with fmt hides its value.
 type Passphrase string
 
-// String implements fmt.Stringer.
+// String hides the passphrase from the verbs %s and %v.
 func (p Passphrase) String() string {
 	if p == "" {
 		return ""
@@ -172,21 +175,22 @@ func (p Passphrase) String() string {
 	return "(hidden)"
 }
 
-// GoString implements fmt.GoStringer.
+// GoString hides the passphrase from the verb %#v.
 func (p Passphrase) GoString() string { return p.String() }
 
 // Shape is a disk's size and I/O limits, which can change while the disk is attached.
 type Shape struct {
-	SizeGiB       int // the size to grow an attached disk to; 0 keeps the size of its file
-	IOPS          int // the limit of operations per second, each of up to 256 KiB as in EC2; 0 is unlimited
+	SizeGiB int // the size to grow an attached disk to; 0 keeps the size of its file
+	// The limit of operations per second; as in EC2, each 256 KiB of a larger request counts as one; 0 is unlimited.
+	IOPS          int
 	ThroughputMiB int // the limit of MiB per second; 0 is unlimited
 }
 
-// NIC is a guest's network interface. On the host, its frames enter and leave through a tap device. The tap must be in
-// the host's network namespace when Start is called. After Start, QEMU has it open, and it may move to another
-// namespace.
+// NIC is a guest's network interface. On the host, its frames enter and leave through a tap, a virtual network device
+// that QEMU reads and writes. The tap must be in the host's network namespace when Start is called. After Start, QEMU
+// has the tap open, and the tap may move to another namespace.
 type NIC struct {
-	Tap string
+	Tap string // the name of the tap device
 	MAC string
 	// Queues is the number of pairs of receive and transmit queues; 0 means 1. The tap must be a multiqueue tap if and
 	// only if there are several.
@@ -248,12 +252,12 @@ func (s State) String() string {
 	return stateNames[s]
 }
 
-// End is why a guest ended.
+// End says why a guest ended.
 type End string
 
 // The reasons for a guest's end.
 const (
-	EndNone         End = ""
+	EndNone         End = ""          // the guest has not ended
 	EndPoweroff     End = "poweroff"  // the guest powered off, by itself or after the signal Shutdown
 	EndHostShutdown End = "outside"   // something on the host other than Mica shut it down, such as `virsh shutdown`
 	EndUnattributed End = "unseen"    // the guest shut down, and it is unknown who asked for that
@@ -266,20 +270,20 @@ const (
 
 // Guest is the observed state of one boot of an instance.
 type Guest struct {
-	Instance string
-	Epoch    int64
+	Instance string // the instance's ID
+	Epoch    int64  // the boot's number, which grows with each boot of the instance
 	State    State
 	End      End // when State is Ended
 	// Stalled is set if the hypervisor paused the guest because a disk failed or its storage is full. Resume retries
 	// the I/O.
 	Stalled bool
-	// Reboots counts the guest's reboots, whatever their cause, since this process started. LastReboot is the time of
-	// the latest.
+	// Reboots counts the guest's reboots, whatever their cause, since Mica's host agent started. LastReboot is the time
+	// of the latest.
 	Reboots    int
 	LastReboot time.Time
-	// LastWatchdog is when this process last saw the guest's watchdog reset it.
+	// LastWatchdog is when the host agent last saw the guest hang and be reset by its watchdog timer.
 	LastWatchdog time.Time
-	// LastPanic is when this process last saw the guest's kernel panic. The hypervisor then resets the guest.
+	// LastPanic is when the host agent last saw the guest's kernel panic. The hypervisor then resets the guest.
 	LastPanic time.Time `json:",omitzero"`
 	// NICs has the state of each interface by MAC address, and Disks of each disk by serial number. Both are empty if
 	// the guest has ended.
@@ -288,7 +292,8 @@ type Guest struct {
 	HostDevices []AssignedDevice
 	// Machine is QEMU's machine type, such as pc-q35-7.2. It is empty if the guest has ended or is simulated.
 	Machine string
-	// Owner is the installation of Mica that started the guest. It is zero if that was a release before schema 23.
+	// Owner is the installation of Mica that started the guest. It is zero if an old release, before database schema
+	// 23, started it.
 	Owner Owner
 }
 
@@ -302,7 +307,7 @@ const (
 	Reboot   Signal = "reboot"   // press the power button, and boot again when the guest has shut down
 	Reset    Signal = "reset"    // reset the machine without warning the guest
 	Destroy  Signal = "destroy"  // kill the guest at once, even if it is paused
-	Forget   Signal = "forget"   // delete the record of a guest that has ended
+	Forget   Signal = "forget"   // remove a guest that has ended, so that Observe no longer lists it
 )
 
 // Event is a hint that a guest may have changed.

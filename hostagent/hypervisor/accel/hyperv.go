@@ -7,14 +7,14 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// kvmCheckExtension is the ioctl KVM_CHECK_EXTENSION.
+// kvmCheckExtension is the ioctl KVM_CHECK_EXTENSION, which asks /dev/kvm whether KVM has a capability.
 const kvmCheckExtension = 0xAE03
 
 // hyperVCapabilities are the KVM_CAP_HYPERV* constants of linux/kvm.h that Windows guests need. Each enables an
 // "enlightenment": an interface of Microsoft's hypervisor that KVM imitates, and that makes Windows faster.
 var hyperVCapabilities = []struct {
-	name   string
-	number uintptr
+	name   string  // libvirt's name of the enlightenment
+	number uintptr // the value of its KVM_CAP_HYPERV* constant
 }{{"relaxed", 44}, {"vapic", 45}, {"spinlocks", 46}, {"time", 96}, {"synic", 148}, {"vpindex", 149}, {"tlbflush", 155}, {"ipi", 161}}
 
 // MissingHyperV returns the Hyper-V enlightenments that this host's KVM cannot provide. A kernel without CONFIG_KVM_HYPERV

@@ -1,8 +1,9 @@
 package accel
 
-// x86Code is the probe for x86-64, a boot sector. The BIOS loads it at 0x7c00 in 16-bit real mode. It enters 64-bit long mode,
-// counts down from 50 million in a loop of two instructions, and makes QEMU exit through the isa-debug-exit device. The loop
-// needs nothing from the host, so its duration shows whether KVM runs guest code at full speed.
+// x86Code is the boot sector of the probe, a tiny guest, for x86-64. The BIOS loads it at 0x7c00 in 16-bit real mode.
+// It enters 64-bit long mode, counts down from 50 million in a loop of two instructions, and makes QEMU exit through
+// the isa-debug-exit device. The loop needs nothing from the host, so its duration shows whether KVM runs guest code at
+// full speed.
 //
 //	7c00  fa                    cli
 //	7c01  31 c0                 xor   ax, ax
@@ -57,9 +58,9 @@ var x86Code = []byte{
 }
 
 const (
-	sectorSize = 512
-	exitPort   = 0xf4
-	exitStatus = 0x10<<1 | 1 // isa-debug-exit's status for the byte that the probe writes
+	sectorSize = 512         // bytes
+	exitPort   = 0xf4        // the I/O port of the isa-debug-exit device
+	exitStatus = 0x10<<1 | 1 // QEMU's exit status after the probe has written 0x10 to exitPort
 )
 
 // bootSector returns the probe as a disk of one sector. The BIOS boots only a sector that ends with 0x55 0xaa.

@@ -26,8 +26,9 @@ const (
 type Kind struct {
 	// Name has the implementer, part number and revision, such as "arm64 0x41-0xd0b-r4p0" for a Cortex-A76.
 	Name string
-	CPUs []int // ascending
-	// Capacity is the kernel's estimate of the speed of the fastest core, up to 1024. It is 1024 if the kernel has none.
+	CPUs []int // the kernel's numbers of the cores, ascending
+	// Capacity is the kernel's estimate of the relative speed of the kind's fastest core, up to 1024. It is 1024 if the
+	// kernel has no estimate.
 	Capacity int
 }
 
@@ -48,8 +49,8 @@ func (k Kind) List() string {
 	return strings.Join(out, ",")
 }
 
-// Kinds returns the kinds of the online cores, slowest first. It returns nil on architectures other than arm64. root is
-// the directory that contains sys; empty means "/".
+// Kinds returns the kinds of the online cores, slowest first. It returns nil on architectures other than arm64. It
+// reads sysfs at root/sys; root is empty except in tests.
 func Kinds(root string) []Kind {
 	dirs, _ := filepath.Glob(filepath.Join(root+"/", "sys/devices/system/cpu/cpu[0-9]*"))
 	var kinds []Kind
@@ -101,6 +102,7 @@ func Choose(kinds []Kind, setting string) Kind {
 	return best
 }
 
+// readNumber reads a file that holds one decimal or hexadecimal number. ok is false if that fails.
 func readNumber(path string) (n uint64, ok bool) {
 	text, err := os.ReadFile(path)
 	if err == nil {

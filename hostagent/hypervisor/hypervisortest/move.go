@@ -12,7 +12,7 @@ import (
 
 // Pair is the hypervisors of a migration's source and destination hosts.
 type Pair struct {
-	From, To *Bench
+	From, To *Bench // the source and the destination
 	// Route returns the migration sockets of both hosts, connected to each other.
 	Route func(t *testing.T) (from, to hypervisor.Route)
 }
@@ -35,15 +35,15 @@ func RunMigrations(t *testing.T, open func(t *testing.T) *Pair) {
 
 // receiver is a hypervisor.Receiver that calls the destination's hypervisor directly, without a network.
 type receiver struct {
-	m          hypervisor.Migrator
-	spec       hypervisor.Spec
-	route      hypervisor.Route
-	guest      hypervisor.IncomingGuest
-	prepareErr error // if set, Prepare returns it
-	finishErr  error // if set, Finish discards the guest and returns it
+	m          hypervisor.Migrator      // the destination's hypervisor
+	spec       hypervisor.Spec          // the guest as the destination will run it
+	route      hypervisor.Route         // the destination's migration sockets
+	guest      hypervisor.IncomingGuest // set by Prepare
+	prepareErr error                    // if set, Prepare returns it
+	finishErr  error                    // if set, Finish discards the guest and returns it
 }
 
-// Prepare implements hypervisor.Receiver.
+// Prepare implements hypervisor.Receiver. It has the destination wait for the offered guest.
 func (r *receiver) Prepare(ctx context.Context, o hypervisor.Offer) (hypervisor.Answer, error) {
 	if r.prepareErr != nil {
 		return hypervisor.Answer{}, r.prepareErr
@@ -55,7 +55,7 @@ func (r *receiver) Prepare(ctx context.Context, o hypervisor.Offer) (hypervisor.
 	return r.guest.Answer(), nil
 }
 
-// Finish implements hypervisor.Receiver.
+// Finish implements hypervisor.Receiver. It completes or cancels the migration on the destination.
 func (r *receiver) Finish(ctx context.Context, cookie []byte, cancelled bool) error {
 	if r.finishErr != nil {
 		r.guest.Close()
@@ -64,8 +64,8 @@ func (r *receiver) Finish(ctx context.Context, cookie []byte, cancelled bool) er
 	return r.guest.Finish(ctx, cookie, cancelled)
 }
 
-// begin runs a guest of epoch 1 on the source. It returns the guest's spec, a receiver that accepts it as epoch 2, and
-// the source's route.
+// runOnSource boots a guest with epoch (boot number) 1 on the source. It returns the guest's spec, a receiver that
+// accepts the guest as epoch 2, and the source's migration sockets.
 func (p *Pair) begin(t *testing.T) (spec hypervisor.Spec, to *receiver, route hypervisor.Route) {
 	t.Helper()
 	spec = p.From.Spec(t, 1)
@@ -76,6 +76,7 @@ func (p *Pair) begin(t *testing.T) (spec hypervisor.Spec, to *receiver, route hy
 	return spec, &receiver{m: p.To.Hypervisor.(hypervisor.Migrator), spec: there, route: at}, from
 }
 
+// send migrates the source's guest to the receiver.
 func (p *Pair) send(t *testing.T, spec hypervisor.Spec, route hypervisor.Route, to hypervisor.Receiver) (hypervisor.SentGuest, error) {
 	t.Helper()
 	return p.From.Hypervisor.(hypervisor.Migrator).Send(t.Context(), spec.Instance, spec.Epoch, route, to)
@@ -90,6 +91,7 @@ func (b *Bench) stateOf(t *testing.T, instance string) string {
 	return "none"
 }
 
+// waitForStates waits until stateOf returns from on the source, and to on the destination.
 func (p *Pair) waitForStates(t *testing.T, instance, from, to string) {
 	t.Helper()
 	testkit.Wait(t, p.From.Timeout, "the guest to be "+from+" here and "+to+" there", func() bool {

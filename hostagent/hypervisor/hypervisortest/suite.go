@@ -14,18 +14,21 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// Bench is a hypervisor under test, with functions that act on its guests from outside that interface.
+// Bench is a hypervisor under test, with the functions that the tests need beyond the Hypervisor interface.
 type Bench struct {
 	Hypervisor hypervisor.Hypervisor
-	// Spec returns the spec of a guest with the given epoch. Within one test, all specs must name the same instance.
+	// Spec returns the spec of a guest with the given epoch (boot number). Within one test, all specs must name the
+	// same instance.
 	Spec func(t *testing.T, epoch int64) hypervisor.Spec
-	// Ready waits until the operating system of a resumed guest has booted.
+	// WaitForBoot waits until the operating system of a resumed guest has booted.
 	Ready func(t *testing.T, s hypervisor.Spec)
-	// Kill kills the guest's process. PowerOff and Reboot run those commands inside a guest that is Ready.
+	// Kill kills the guest's process. PowerOff and Reboot run the commands poweroff and reboot inside a guest that has
+	// booted.
 	Kill, PowerOff, Reboot func(t *testing.T, s hypervisor.Spec)
-	// ShutDown presses the power button without using Signal, as `virsh shutdown` does.
+	// ShutDown presses the guest's power button from outside Mica, as an operator's `virsh shutdown` does.
 	ShutDown func(t *testing.T, s hypervisor.Spec)
-	// NIC returns an unused interface whose tap device is in the host's network namespace.
+	// NIC returns a new network interface, ready to be given to a guest: its tap device is in the host's network
+	// namespace.
 	NIC func(t *testing.T) hypervisor.NIC
 	// Disk returns an unused disk.
 	Disk func(t *testing.T) hypervisor.Disk
@@ -59,6 +62,7 @@ func Run(t *testing.T, open func(t *testing.T) *Bench) {
 	}
 }
 
+// start starts a guest, and leaves it paused.
 func (b *Bench) start(t *testing.T, s hypervisor.Spec) {
 	t.Helper()
 	require.NoError(t, b.Hypervisor.Start(t.Context(), s))
@@ -75,7 +79,8 @@ func (b *Bench) signal(t *testing.T, s hypervisor.Spec, sig hypervisor.Signal) {
 	require.NoError(t, b.Hypervisor.Signal(t.Context(), s.Instance, s.Epoch, sig))
 }
 
-// guest returns the instance's guest, or nil. It also checks that the list of all guests agrees.
+// guest returns the instance's guest, or nil. It also checks that Observe's list of all guests has the guest exactly if
+// Observe finds it by instance.
 func (b *Bench) guest(t *testing.T, instance string) *hypervisor.Guest {
 	t.Helper()
 	one, err := b.Hypervisor.Observe(t.Context(), instance)
@@ -110,7 +115,7 @@ func (b *Bench) requireState(t *testing.T, s hypervisor.Spec, state hypervisor.S
 	}
 }
 
-// waitForState waits until the guest is in a state, and then checks its End.
+// waitForState waits until the guest is in a state, and then checks that its reason for having ended is end.
 func (b *Bench) waitForState(t *testing.T, s hypervisor.Spec, state hypervisor.State, end hypervisor.End) {
 	t.Helper()
 	testkit.Wait(t, b.Timeout, "the guest to be "+state.String(), func() bool {
@@ -177,6 +182,7 @@ func testStartTwice(t *testing.T, b *Bench) {
 	b.requireState(t, newer, hypervisor.Paused, hypervisor.EndNone)
 }
 
+// testOtherEpoch checks that signals for another boot of the instance are refused.
 func testOtherEpoch(t *testing.T, b *Bench) {
 	s := b.Spec(t, 5)
 	b.run(t, s)
@@ -380,6 +386,7 @@ func testDescribe(t *testing.T, b *Bench) {
 	}
 }
 
+// plug attaches, changes or detaches a guest's network interface.
 func (b *Bench) plug(t *testing.T, s hypervisor.Spec, nic hypervisor.NIC, want hypervisor.DeviceState) {
 	t.Helper()
 	require.NoError(t, b.Hypervisor.Plug(t.Context(), s.Instance, s.Epoch, nic, want))
@@ -438,7 +445,7 @@ func testPlugDisks(t *testing.T, b *Bench) {
 	s := b.Spec(t, 4)
 	first, second, third := b.Disk(t), b.Disk(t), b.Disk(t)
 	second.Name = "vdf"
-	s.GuestAgent = true // the agent's channel needs a PCI slot, and must not take a disk's
+	s.GuestAgent = true // qemu-guest-agent's channel needs a PCI slot, and must not take one that is meant for a disk
 	s.Disks, s.MaxDisks = append(s.Disks, first), len(s.Disks)+2
 	b.run(t, s)
 	b.Ready(t, s)

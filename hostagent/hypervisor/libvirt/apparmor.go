@@ -21,11 +21,13 @@ import (
 // libvirt-UUID.files, which exists only while the guest runs.
 type profileDir string
 
+// hostProfileDir is where libvirt keeps this machine's profiles.
 const hostProfiles profileDir = "/etc/apparmor.d/libvirt"
 
 // micaProfilePattern matches the profiles of Mica's guests, whose UUIDs come from hypervisor.UUID.
 const micaProfilePattern = "libvirt-ec2?????-????-8???-????-????????????"
 
+// profileName returns the file name of the AppArmor profile of an instance's guest.
 func profileName(instance string) string { return "libvirt-" + hypervisor.UUID(instance) }
 
 // remove deletes the profile of a guest that is not running, unless the operator has edited it. libvirt writes a new profile
@@ -58,7 +60,7 @@ func (p profileDir) remove(name string) error {
 }
 
 // removeUnused deletes the profiles of Mica's guests that libvirt no longer has. An older release or a crash can leave
-// such profiles.
+// such profiles. defined lists the guests (domains) that libvirt has.
 func (p profileDir) removeUnused(defined func() ([]golibvirt.Domain, error)) error {
 	paths, err := filepath.Glob(filepath.Join(string(p), micaProfilePattern))
 	if err != nil || len(paths) == 0 {
@@ -76,7 +78,7 @@ func (p profileDir) removeUnused(defined func() ([]golibvirt.Domain, error)) err
 
 	for _, path := range paths {
 		name := filepath.Base(path)
-		// If the rules exist, the guest may be running under another libvirtd on this machine.
+		// If libvirt-UUID.files exists, the guest may be running under another libvirtd on this machine.
 		_, noRules := os.Stat(path + ".files")
 		if noRules != nil && !inUse[strings.ReplaceAll(strings.TrimPrefix(name, "libvirt-"), "-", "")] {
 			err = errors.Join(err, p.remove(name))
@@ -85,8 +87,8 @@ func (p profileDir) removeUnused(defined func() ([]golibvirt.Domain, error)) err
 	return err
 }
 
-// removeUnusedProfiles must run before a new session is put to use, because no guest of this driver can be starting
-// then.
+// removeUnusedProfiles deletes the profiles of guests that no longer exist, and logs a failure. Call it before anything
+// else uses the new libvirtd connection s, so that it cannot delete the profile of a guest that is just starting.
 func (v *supervisor) removeUnusedProfiles(ctx context.Context, s *session) {
 	err := hostProfiles.removeUnused(func() ([]golibvirt.Domain, error) {
 		var listed []golibvirt.Domain

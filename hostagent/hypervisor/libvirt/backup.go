@@ -22,8 +22,8 @@ import (
 
 var _ hypervisor.Backuper = (*Driver)(nil)
 
-// backupSocket returns the path of the NBD socket for a guest's backup. AppArmor lets QEMU bind only certain names: see
-// socketDir.
+// backupSocket returns the path of the socket on which QEMU serves a guest's backup over NBD (Network Block Device).
+// The name imitates libvirt's migration sockets, because AppArmor lets QEMU bind few other names.
 func (d *Driver) backupSocket(instance string) string {
 	return fmt.Sprintf("%s/backup.tunnelmigrate.dest.%s", socketDir, DomainName(d.opt.Prefix, instance))
 }
@@ -38,14 +38,16 @@ func (d *Driver) BeginBackup(ctx context.Context, instance string, epoch int64, 
 	return name, views, nil
 }
 
-// lockDisks prevents a guest's disks from being attached or detached while a backup begins. libvirt allows both at
-// once, and then crashes.
+// lockDisks prevents a guest's disks from being attached or detached while a backup begins. libvirt crashes if the two
+// overlap, and does not prevent that itself.
 func (d *Driver) lockDisks(instance string) (unlock func()) {
 	lock, _ := d.diskLocks.LoadOrStore(instance, new(sync.Mutex))
 	lock.(*sync.Mutex).Lock()
 	return lock.(*sync.Mutex).Unlock
 }
 
+// beginBackup does the work of BeginBackup, and returns the backup's name and its exports. epoch is the guest's boot
+// number.
 func (d *Driver) beginBackup(ctx context.Context, instance string, epoch int64, b hypervisor.Backup) (string, []hypervisor.BackupExport, error) {
 	unlock := d.lockDisks(instance)
 	defer func() { unlock() }()
@@ -71,7 +73,7 @@ func (d *Driver) beginBackup(ctx context.Context, instance string, epoch int64, 
 	}
 	defer allow()
 
-	d.deleteCheckpoint(ctx, dom, b.Name) // left over if the agent died before it could record an earlier attempt
+	d.deleteCheckpoint(ctx, dom, b.Name) // one of this name exists if Mica's host agent died during an earlier attempt
 	for i, x := range b.Disks {
 		if disks[x.Path] == "" {
 			return "", nil, fmt.Errorf("the guest does not have the disk %s", x.Path)
@@ -84,8 +86,8 @@ func (d *Driver) beginBackup(ctx context.Context, instance string, epoch int64, 
 	if micaCreatesScratch(b) {
 		defer d.removeScratch(ctx, dom, b)
 
-		// Creating a LUKS (encryption) header takes seconds on a busy host, and attaching a disk must not wait for
-		// that.
+		// Release the lock meanwhile. Creating an encrypted scratch file takes seconds on a busy host, and attaching a
+		// disk must not wait that long.
 		unlock()
 		err := d.createScratch(ctx, dom, b, disks)
 		unlock = d.lockDisks(instance)
@@ -132,11 +134,12 @@ func (d *Driver) beginBackup(ctx context.Context, instance string, epoch int64, 
 // exportBitmapName returns the name under which NBD clients find the dirty bitmap of a disk such as vda.
 func exportBitmapName(dev string) string { return "backup-" + dev }
 
-// exportName returns the name of a disk's NBD export. It includes the backup's name, because libvirt has no other place
-// to store that.
+// exportName returns the name of a disk's NBD export. It includes the backup's name, which existingExports reads back,
+// because libvirt's definition of a backup has no field for a name.
 func exportName(export, backup string) string { return export + "@" + backup }
 
-// clearForBackup prepares the socket's directory, and removes the files that a backup leaves behind if its guest ends.
+// prepareBackupFiles creates the socket's directory for QEMU's user. It also removes the socket and the scratch files
+// that an earlier backup left behind because its guest ended.
 func (d *Driver) clearForBackup(ctx context.Context, socket string, b hypervisor.Backup) error {
 	if err := os.MkdirAll(socketDir, 0o700); err != nil {
 		return err
@@ -164,7 +167,8 @@ func (d *Driver) clearForBackup(ctx context.Context, socket string, b hypervisor
 	return nil
 }
 
-// diskNamesByPath returns a guest's domain, and a map from each disk's path to its device name, such as vda.
+// diskNamesByPath returns libvirt's handle of a guest (its domain), and a map from each disk's path to its device name,
+// such as vda.
 func (d *Driver) diskNamesByPath(ctx context.Context, instance string, epoch int64) (dom golibvirt.Domain, disks map[string]string, err error) {
 	dom, have, err := d.activeDevices(ctx, instance, epoch)
 	if err != nil {
@@ -226,9 +230,10 @@ func existingExports(running *libvirtxml.DomainBackup, socket string, b hypervis
 
 var errForeignBackup = errors.New("another program is backing up the guest")
 
-// backupXML returns the definitions of a backup and of its checkpoint. In pull mode, QEMU exports the disks over NBD,
-// and Mica reads them. Before the guest overwrites a block, QEMU saves the old content in a scratch file. libvirt
-// includes a disk by default, so each other disk is listed with "no".
+// backupXML returns the definitions of a backup and of its checkpoint. disks maps the path of each of the guest's disks
+// to its device name. In pull mode, QEMU exports the disks over NBD, and Mica reads them. Before the guest overwrites a
+// block, QEMU saves the old content in a scratch file. libvirt includes every disk by default, so the disks that are
+// not in b are listed with "no".
 func backupXML(socket string, b hypervisor.Backup, disks map[string]string) (*libvirtxml.DomainBackup, *libvirtxml.DomainCheckpoint) {
 	backup := &libvirtxml.DomainBackup{Pull: &libvirtxml.DomainBackupPull{
 		Server: &libvirtxml.DomainBackupPullServer{UNIX: &libvirtxml.DomainBackupPullServerUNIX{Socket: socket}},
@@ -257,7 +262,8 @@ func backupXML(socket string, b hypervisor.Backup, disks map[string]string) (*li
 	return backup, checkpoint
 }
 
-// startBackup has libvirt begin the backup and create its checkpoint in one atomic step.
+// startBackup has libvirt begin the backup and create its checkpoint in one atomic step. disks maps each disk's path to
+// its device name.
 func (d *Driver) startBackup(ctx context.Context, instance string, dom golibvirt.Domain, socket string, b hypervisor.Backup, disks map[string]string) error {
 	backup, checkpoint := backupXML(socket, b, disks)
 	what, err := backup.Marshal()
@@ -279,7 +285,8 @@ func (d *Driver) startBackup(ctx context.Context, instance string, dom golibvirt
 	limit := d.opt.CallLimit
 	for _, x := range b.Disks {
 		if x.Passphrase != "" {
-			// QEMU may have to create a LUKS header, which is slow.
+			// Allow the longer timeout, because QEMU may have to create the scratch file's encryption (LUKS) header,
+			// which is slow.
 			secrets, limit = append(secrets, secret{path: x.Scratch, passphrase: x.Passphrase}), d.opt.StartLimit
 		}
 	}
@@ -291,7 +298,8 @@ func (d *Driver) startBackup(ctx context.Context, instance string, dom golibvirt
 	}
 
 	return d.withSecrets(ctx, secrets, func() error {
-		// The guest's QEMU writes the headers of scratch files that Mica did not create. libvirt removes them after a failure.
+		// QEMU's creation of a LUKS header can fail spuriously, and FormatLUKS then tries again. That is safe, because
+		// libvirt removes the scratch files that it created after a failure.
 		return imagestore.FormatLUKS(func() error {
 			return d.callQEMU(ctx, instance, limit, false, func(l *golibvirt.Libvirt) error {
 				return l.DomainBackupBegin(dom, what, moment, flags)
@@ -300,9 +308,10 @@ func (d *Driver) startBackup(ctx context.Context, instance string, dom golibvirt
 	})
 }
 
-// ensureCheckpoint reports whether the earlier checkpoint b.Since is usable. libvirt forgets its checkpoints with the
-// domain, but their bitmaps stay in the volume's file. So ensureCheckpoint defines a missing checkpoint again from its
-// saved XML. The flag Redefine creates no new bitmap, and RedefineValidate checks that the existing bitmap is intact.
+// ensureCheckpoint reports whether the earlier checkpoint b.Since is usable. libvirt forgets a guest's checkpoints when
+// the guest's definition is deleted, but their bitmaps stay in the volume's file. So ensureCheckpoint defines a missing
+// checkpoint again from its saved XML. The flag Redefine creates no new bitmap, and RedefineValidate checks that the
+// existing bitmap is intact.
 func (d *Driver) ensureCheckpoint(ctx context.Context, dom golibvirt.Domain, b hypervisor.BackupDisk) bool {
 	const again = uint32(golibvirt.DomainCheckpointCreateRedefine | golibvirt.DomainCheckpointCreateRedefineValidate)
 	err := d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) error {
@@ -325,8 +334,9 @@ func (d *Driver) ensureCheckpoint(ctx context.Context, dom golibvirt.Domain, b h
 	return err == nil
 }
 
-// deleteCheckpoint deletes a checkpoint and its bitmap. If that fails because the bitmap is missing, it deletes only
-// libvirt's metadata. The caller has called stopPulls.
+// deleteCheckpoint deletes a checkpoint and its bitmap. If that fails, for example because the bitmap is missing, it
+// deletes only libvirt's metadata. The caller must have called stopPulls, because this can crash a QEMU that is loading
+// a disk in the background.
 func (d *Driver) deleteCheckpoint(ctx context.Context, dom golibvirt.Domain, name string) {
 	if name == "" {
 		return
@@ -347,7 +357,8 @@ func (d *Driver) deleteCheckpoint(ctx context.Context, dom golibvirt.Domain, nam
 	}
 }
 
-// EndBackup implements hypervisor.Backuper.
+// EndBackup implements hypervisor.Backuper. It ends the named backup. If use is true, it deletes the earlier
+// checkpoints and returns the XML of this backup's checkpoint; if false, it deletes this backup's checkpoint.
 func (d *Driver) EndBackup(ctx context.Context, instance string, epoch int64, name string, use bool, earlier []string) (moment string, err error) {
 	fail := func(err error) error { return fmt.Errorf("end the backup of %s/%d: %w", instance, epoch, err) }
 	dom, g, err := d.find(ctx, instance)
@@ -402,8 +413,8 @@ func (d *Driver) EndBackup(ctx context.Context, instance string, epoch int64, na
 // be redefined without the earlier checkpoints.
 var parentElement = regexp.MustCompile(`(?s)\s*<parent>.*</parent>`)
 
-// abortBackup ends a backup, and waits until libvirt has cleaned up. A backup in pull mode never ends by itself, so
-// aborting is its normal end.
+// abortBackup ends a backup, and waits until libvirt has cleaned up. QEMU cannot know when Mica has read all that it
+// needs, so aborting is a backup's normal end.
 func (d *Driver) abortBackup(ctx context.Context, dom golibvirt.Domain) error {
 	err := d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) error { return l.DomainAbortJob(dom) })
 	for err == nil {

@@ -12,15 +12,16 @@ import (
 	"github.com/micacloud/mica/imagestore"
 )
 
-// micaCreatesScratch reports whether Mica, instead of QEMU, creates a backup's scratch files. QEMU would stop its guest
-// for several seconds to create the LUKS header of each encrypted file. libvirt accepts existing scratch files only for
-// all disks together, and does not remove them.
+// micaCreatesScratch reports whether Mica, instead of QEMU, creates a backup's scratch files (see createScratch). Mica
+// does so if a disk is encrypted, because QEMU would stall the guest for seconds to create each encryption header. Mica
+// must then create and remove the files of all disks, because libvirt accepts no mixture. For a guest that was just
+// rebooted (InFirmware), the stall is better than giving the operating system time to start.
 func micaCreatesScratch(b hypervisor.Backup) bool {
 	return !b.InFirmware && slices.ContainsFunc(b.Disks, func(x hypervisor.BackupDisk) bool { return x.Passphrase != "" })
 }
 
 // createScratch creates a scratch file for each disk of the backup. QEMU saves the old content of a block there before
-// the guest overwrites it.
+// the guest overwrites it. disks maps each disk's path to its device name.
 func (d *Driver) createScratch(ctx context.Context, dom golibvirt.Domain, b hypervisor.Backup, disks map[string]string) error {
 	for _, x := range b.Disks {
 		var size uint64
@@ -38,7 +39,7 @@ func (d *Driver) createScratch(ctx context.Context, dom golibvirt.Domain, b hype
 	return nil
 }
 
-// removeScratch removes the scratch files unless the backup may have begun.
+// removeUnusedScratch removes the scratch files if libvirt confirms that no backup is running, as after a failed start.
 func (d *Driver) removeScratch(ctx context.Context, dom golibvirt.Domain, b hypervisor.Backup) {
 	if running, err := d.activeBackup(ctx, dom); err == nil && running == nil {
 		for _, x := range b.Disks {

@@ -11,7 +11,8 @@ import (
 // reporting, the guest returns the pages that it has freed. With autodeflate, it can take memory back from the balloon
 // before it runs out. The device also reports the guest's memory statistics, every 10 seconds.
 //
-// PCI passthrough (VFIO) locks all of a guest's memory, so such a guest has no balloon.
+// A guest with a PCI device of the host (VFIO) gets no balloon. All of its memory is locked in RAM, so none can be
+// returned.
 func addBalloon(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	if slices.ContainsFunc(spec.HostDevices, hypervisor.HostDevice.VFIO) {
 		d.Devices.MemBalloon = &libvirtxml.DomainMemBalloon{Model: "none"}

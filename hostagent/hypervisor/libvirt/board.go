@@ -8,8 +8,9 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// setBoard sets the architecture, the machine type (the virtual chipset), the interrupt controller and the timers. The
-// machine type is q35 on x86-64, and virt on arm64. virt has PCIe like q35, but no ISA bus, SATA, VGA, PS/2 or BIOS.
+// setBoard defines the guest's virtual mainboard: the architecture, the machine type (the chipset), the interrupt
+// controller and the timers. The machine type is q35 on x86-64, and virt on arm64. virt has PCIe like q35, but no ISA
+// bus, SATA, VGA, PS/2 or BIOS.
 func setBoard(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	// "hvm" is a fully virtualized machine, which runs an unmodified operating system. ACPI gives it a power button and
 	// hot-plugging. Its hardware clock starts at UTC.
@@ -28,9 +29,9 @@ func setBoard(d *libvirtxml.Domain, spec hypervisor.Spec) {
 		return
 	}
 
-	// The APIC is x86's interrupt controller. A guest misses timer ticks while the host does not run it. The RTC, by
-	// which Windows can keep time, then delivers them faster ("catchup"), and the PIT at its normal rate ("delay"). The
-	// HPET is slow to emulate, so the guest has none.
+	// The APIC is x86's interrupt controller. The RTC, PIT and HPET are a PC's timers, whose ticks a guest misses while
+	// the host does not run it. The RTC, by which Windows can keep time, then delivers the missed ticks faster
+	// ("catchup"), and the PIT at its normal rate ("delay"). The HPET is slow to emulate, so the guest has none.
 	d.Features.APIC = &libvirtxml.DomainFeatureAPIC{}
 	d.Clock.Timer = []libvirtxml.DomainTimer{{Name: "rtc", TickPolicy: "catchup"}, {Name: "pit", TickPolicy: "delay"}, {Name: "hpet", Present: "no"}}
 
@@ -39,7 +40,7 @@ func setBoard(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	d.PM = &libvirtxml.DomainPM{SuspendToMem: off, SuspendToDisk: off}
 }
 
-// emulatedARM64 is the processor of emulated arm64 guests, the core of AWS Graviton2. QEMU's model "max" would add
+// emulatedARM64Model is the processor of emulated arm64 guests, the core of AWS Graviton2. QEMU's model "max" would add
 // pointer authentication and vector instructions (SVE), which are very slow to emulate.
 const emulatedARM64 = "neoverse-n1"
 

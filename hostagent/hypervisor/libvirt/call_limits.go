@@ -10,11 +10,11 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// maxStuck is how many guests may have calls that wait for an unresponsive QEMU. By default, libvirtd has 20 worker
+// maxStuckGuests is how many guests may have calls that wait for an unresponsive QEMU. By default, libvirtd has 20 worker
 // threads for all of its clients, and each such call occupies a worker until QEMU responds or exits.
 const maxStuck = 10
 
-// maxIdle connections are kept for the next calls.
+// maxIdleConns is how many unused connections the pool keeps open for later calls.
 const maxIdle = 4
 
 // connPool holds the libvirtd connections for calls that a guest's QEMU must answer. QEMU hangs while its storage
@@ -22,22 +22,23 @@ const maxIdle = 4
 // would therefore block the calls for all others.
 type connPool struct {
 	mu     sync.Mutex
-	idle   []*session
-	open   map[*session]bool
+	idle   []*session            // the connections that no call is using
+	open   map[*session]bool     // all connections, idle or in use
 	stuck  map[string]stuckGuest // by instance
-	closed bool
+	closed bool                  // close has been called
 }
 
 // stuckGuest is a guest whose QEMU does not respond.
 type stuckGuest struct {
-	since   time.Time
-	calls   int  // calls that are still waiting for QEMU
-	killing bool // one of those calls destroys the guest
+	since   time.Time // when Mica gave up waiting for the first of the calls
+	calls   int       // calls that are still waiting for QEMU
+	killing bool      // one of those calls destroys the guest
 }
 
-// callQEMU runs a libvirt call that the instance's QEMU must answer. If the call exceeds limit, callQEMU returns
-// ErrUnavailable, and the call continues in the background. Until it returns, further calls for the guest are refused,
-// except for one call that destroys the guest (kill). An event reports when the call has returned.
+// callQEMU runs a libvirt call that the instance's QEMU must answer. If the call takes longer than limit, callQEMU
+// returns ErrUnavailable, and the call continues in the background. Until it returns, further calls for the guest are
+// refused, except for one with kill set, which means that it destroys the guest. When the late call returns, the
+// subscribers of Driver.Events are told.
 func (d *Driver) callQEMU(ctx context.Context, instance string, limit time.Duration, kill bool, call func(*golibvirt.Libvirt) error) error {
 	if err := d.pool.checkCallAllowed(instance, kill); err != nil {
 		return fmt.Errorf("%w: %s", err, explainSlowCall(instance))
@@ -127,8 +128,8 @@ func (l *connPool) drop(s *session) {
 	_ = s.conn.Close()
 }
 
-// checkCallAllowed returns an error if the guest's QEMU is stuck, or if too many others are. A call that destroys the
-// guest (kill) is refused only if another such call is waiting.
+// checkCallAllowed returns an error if the guest's QEMU is stuck, or if the QEMUs of too many other guests are. A call
+// that destroys the guest (kill) is refused only if another such call is waiting.
 func (l *connPool) checkCallAllowed(instance string, kill bool) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -171,6 +172,7 @@ func (l *connPool) close() {
 	l.idle = nil
 }
 
+// alive reports whether the connection to libvirtd is still open.
 func (s *session) alive() bool {
 	select {
 	case <-s.conn.dead:

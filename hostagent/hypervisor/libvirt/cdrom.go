@@ -12,8 +12,8 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// cdBus returns the bus of a guest's CD drives. q35 always has a SATA controller, for which every installer has a driver.
-// arm64's machine has none.
+// cdBus returns the bus of a guest's CD drives. The x86 chipset (q35) always has a SATA controller, for which every
+// installer has a driver. The arm64 chipset has no SATA controller.
 func cdBus(spec hypervisor.Spec) string {
 	if spec.ARM64() {
 		return "scsi"
@@ -53,8 +53,8 @@ func addCDDrives(d *libvirtxml.Domain, spec hypervisor.Spec) {
 			medium = spec.Disks[at]
 		}
 
-		// Leave empty SCSI drives out of the boot order. Every arm64 guest has drives, and its firmware would scan all
-		// SCSI targets for each of them.
+		// Leave empty SCSI drives out of the boot order, because the firmware would scan the whole SCSI bus for each
+		// drive. That would slow the boot of all arm64 guests, which always have CD drives.
 		if medium.Path != "" || bus == "sata" {
 			drive.Boot = &libvirtxml.DomainDeviceBoot{}
 			order = append(order, drive.Boot)
@@ -73,7 +73,7 @@ func addCDDrives(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	}
 }
 
-// withMedium returns a drive that holds a volume, or an empty drive if the volume has no path.
+// withMedium returns the drive with the volume v inserted as its CD, or emptied if v has no path.
 func withMedium(drive libvirtxml.DomainDisk, v hypervisor.Disk) libvirtxml.DomainDisk {
 	drive.Driver = &libvirtxml.DomainDiskDriver{Name: "qemu", Type: "raw"}
 	drive.Source, drive.BackingStore, drive.Auth, drive.Encryption = nil, nil, nil, nil
@@ -85,14 +85,15 @@ func withMedium(drive libvirtxml.DomainDisk, v hypervisor.Disk) libvirtxml.Domai
 
 func isCDDrive(d libvirtxml.DomainDisk) bool { return d.Device == "cdrom" }
 
-// isEmptyDrive reports whether a device is a CD drive without a medium. A medium that the guest has ejected stays in
-// the open tray, so that drive is not empty.
+// isEmptyDrive reports whether a device is a CD drive without a medium. If the guest ejects a CD, libvirt only opens
+// the tray and keeps the medium, so that drive does not count as empty.
 func isEmptyDrive(d libvirtxml.DomainDisk) bool {
 	s := d.Source
 	return isCDDrive(d) && (s == nil || ((s.File == nil || s.File.File == "") && (s.Network == nil || s.Network.Name == "")))
 }
 
-// changeMedium returns the call that inserts or ejects a CD. The flag Force makes it work even if the guest has locked
+// changeMedium returns the libvirt call that inserts cd if want is Up, and ejects it otherwise. have lists the guest's
+// disks and drives. The call is nil if nothing has to change. The flag Force makes it work even if the guest has locked
 // the tray.
 func changeMedium(have []libvirtxml.DomainDisk, cd hypervisor.Disk, want hypervisor.DeviceState) (plugCall, error) {
 	at := slices.IndexFunc(have, func(d libvirtxml.DomainDisk) bool { return d.Serial == cd.Serial })
@@ -118,7 +119,7 @@ func changeMedium(have []libvirtxml.DomainDisk, cd hypervisor.Disk, want hypervi
 
 var _ hypervisor.Keyboard = (*Driver)(nil)
 
-// PressEnter implements hypervisor.Keyboard.
+// PressEnter implements hypervisor.Keyboard. It presses the Enter key on the guest's virtual keyboard.
 func (d *Driver) PressEnter(ctx context.Context, instance string, epoch int64) error {
 	const keyEnter = 28 // in Linux's input-event-codes.h
 	dom, _, err := d.activeDomain(ctx, instance, epoch)

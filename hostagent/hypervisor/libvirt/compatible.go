@@ -11,14 +11,16 @@ import (
 
 const (
 	sataPorts = 6 // ports per controller
-	// firstCDPort is the port of the first CD drive. The drives have the last two ports of q35's built-in controller.
+	// firstCDPort is the SATA port of the first CD drive. The drives have the last two ports of the chipset's built-in
+	// controller.
 	firstCDPort = 4
-	// sataSlot is the base slot of additional SATA controllers on the PCI root bus: controller n is in slot sataSlot+n.
-	// The PCIe root ports use lower slots.
+	// sataBaseSlot places additional SATA controllers on the PCI root bus: controller n is in slot sataBaseSlot+n. The
+	// lower slots are taken by the PCIe root ports, into which other devices are plugged.
 	sataSlot = 0x10
 )
 
-// portName returns the name from which libvirt derives a controller and a port: sda, sdb and so on.
+// portName returns the device name for a disk port, counted from 0 across all controllers: sda, sdb and so on. libvirt
+// derives the controller and its port from that name.
 func portName(port int) string {
 	name := string(rune('a' + port%26))
 	if port >= 26 {
@@ -27,7 +29,8 @@ func portName(port int) string {
 	return "sd" + name
 }
 
-// nextSATATarget returns the target name for a domain's next SATA disk, and adds a controller if the others are full.
+// nextSATATarget returns the device name and bus (libvirt's "target") for a guest's next SATA disk. It adds a
+// controller if the existing controllers are full.
 func nextSATATarget(d *libvirtxml.Domain) *libvirtxml.DomainDiskTarget {
 	port := 0
 	for _, disk := range d.Devices.Disks {
@@ -58,5 +61,5 @@ func onSATA(d libvirtxml.DomainDisk) bool {
 // isCompatible reports whether a guest booted with the compatible hardware set.
 func isCompatible(d *libvirtxml.DomainDeviceList) bool { return slices.ContainsFunc(d.Disks, onSATA) }
 
-// asE1000E turns a virtio NIC into an emulated Intel 82574L, which has only one queue.
+// convertToE1000E turns a virtio NIC into an emulated Intel 82574L, which has only one queue.
 func asE1000E(i *libvirtxml.DomainInterface) { i.Model.Type, i.Driver = "e1000e", nil }

@@ -21,19 +21,19 @@ import (
 // session is one connection to libvirtd. It is closed when a call times out, a ping gets no answer, or the socket
 // fails. A closed session is never reopened; the supervisor creates a new session.
 type session struct {
-	lib  *golibvirt.Libvirt
+	lib  *golibvirt.Libvirt // the client that makes calls over conn
 	conn *watchedConn
 }
 
-// watchedConn is a net.Conn that signals its end, and extracts QEMU's events from the data that it reads. go-libvirt
-// has its own signal for a lost connection, but that is not usable while it connects.
+// watchedConn is a net.Conn that closes a channel when the connection ends, and extracts QEMU's events from the data
+// that it reads. go-libvirt has such a channel too, but that one cannot be used while go-libvirt is still connecting.
 type watchedConn struct {
 	net.Conn
-	once sync.Once
+	once sync.Once     // closes dead
 	dead chan struct{} // closed when the connection has ended
 
-	onEvent atomic.Pointer[func(qemuEvent)]
-	events  eventParser
+	onEvent atomic.Pointer[func(qemuEvent)] // receives each of QEMU's events; nil until the driver subscribes
+	events  eventParser                     // finds QEMU's events in the received bytes
 }
 
 // Read passes the received data to the event parser, and marks the connection as dead after an error.
@@ -46,6 +46,7 @@ func (w *watchedConn) Read(b []byte) (int, error) {
 	return n, err
 }
 
+// report passes an event to onEvent, if that is set.
 func (w *watchedConn) report(e qemuEvent) {
 	if hear := w.onEvent.Load(); hear != nil {
 		(*hear)(e)
@@ -60,7 +61,8 @@ func (w *watchedConn) Close() error {
 
 func (w *watchedConn) markDead() { w.once.Do(func() { close(w.dead) }) }
 
-// connect opens a session on the first socket that accepts it.
+// connect opens a session on the first of the Unix sockets that works. uri selects libvirt's driver, such as
+// qemu:///system, and limit is the timeout of each step.
 func connect(ctx context.Context, sockets []string, uri string, limit time.Duration) (*session, error) {
 	var errs []error
 	for _, path := range sockets {
@@ -77,6 +79,7 @@ func connect(ctx context.Context, sockets []string, uri string, limit time.Durat
 	return nil, errors.Join(errs...)
 }
 
+// dialSession opens a session on the Unix socket at path.
 func open(ctx context.Context, path, uri string, limit time.Duration) (*session, error) {
 	dialer := net.Dialer{Timeout: limit}
 	c, err := dialer.DialContext(ctx, "unix", path)
@@ -143,8 +146,8 @@ type supervisor struct {
 	onOpen func(*session) error // subscribes to events; runs before any caller gets the session
 
 	mu      sync.Mutex
-	current *session
-	lastErr error
+	current *session      // nil while there is no connection
+	lastErr error         // why there is no connection
 	changed chan struct{} // closed when current or lastErr changes
 }
 
@@ -201,6 +204,8 @@ func (v *supervisor) watch(ctx context.Context, s *session) {
 	}
 }
 
+// setSession records the current session, or nil and the reason that there is none. It wakes the calls that wait for a
+// session.
 func (v *supervisor) set(s *session, err error) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
@@ -209,7 +214,8 @@ func (v *supervisor) set(s *session, err error) {
 	v.changed = make(chan struct{})
 }
 
-// call runs f on the current session. If there is no session, it waits up to Options.ConnectWait for one.
+// call runs f on the current session, with limit as its timeout. If there is no session, it waits up to
+// Options.ConnectWait for one.
 func (v *supervisor) call(ctx context.Context, limit time.Duration, f func(*golibvirt.Libvirt) error) error {
 	wait := time.NewTimer(v.opt.ConnectWait)
 	defer wait.Stop()

@@ -6,9 +6,9 @@ import (
 )
 
 // addConsole adds the serial port. libvirt binds a Unix socket for interactive use, and its daemon virtlogd writes the
-// output to a log. virtlogd rotates the log by max_size (2 MiB) and max_backups (3) in /etc/libvirt/virtlogd.conf, so a
-// guest can use only 8 MiB of the host's disk. This requires that stdio_handler in qemu.conf has its default value,
-// logd.
+// output to a log. By default, virtlogd rotates the log at 2 MiB and keeps three old files
+// (/etc/libvirt/virtlogd.conf), so a guest can fill only 8 MiB of the host's disk. That limit is lost if qemu.conf
+// changes stdio_handler from its default, logd.
 func addConsole(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	port := uint(0)
 	d.Devices.Serials = []libvirtxml.DomainSerial{{

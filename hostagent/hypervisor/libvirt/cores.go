@@ -19,27 +19,30 @@ import (
 	"github.com/micacloud/mica/internal/guest/cpuset"
 )
 
+// A dedicated guest has host cores to itself, out of those that the flag --dedicated-cpus reserves. All other guests
+// run on the remaining CPUs, called the shared CPUs. To pin a thread is to restrict it to some CPUs.
+//
 // The control plane chooses the cores of a dedicated guest, but this file enforces the rule: no dedicated guest starts
-// on a core that another guest can run on. It checks the running domains, so the rule also holds after a crash or a
-// change of --dedicated-cpus.
+// on a core that another guest can run on. It checks libvirt's running guests (domains), so the rule also holds after a
+// crash or a change of --dedicated-cpus.
 
-// repinEvery is the pause between attempts to bring running guests onto the shared CPUs.
+// repinInterval is the pause between attempts to bring running guests onto the shared CPUs.
 const repinEvery = 5 * time.Second
 
 // coreState is the driver's state for placing guests on the host's CPUs.
 type coreState struct {
 	mu sync.Mutex
-	// leftover are CPUs that are no longer in --dedicated-cpus, but that running dedicated guests still hold. The set
-	// only shrinks.
+	// leftover are CPUs that were removed from --dedicated-cpus, but on which dedicated guests still run. They become
+	// shared CPUs when those guests end, so the set only shrinks.
 	leftover cpuset.Set
-	known    bool                  // leftover has been read
-	starting map[string]cpuset.Set // by instance: dedicated guests that libvirt may not list yet
+	known    bool                  // readAffinities has filled in leftover
+	starting map[string]cpuset.Set // by instance: the CPUs of dedicated guests that are starting, which libvirt may not list yet
 
-	noWeight atomic.Bool // libvirt has refused a CPU weight
+	noWeight atomic.Bool // libvirt has failed to set a CPU weight, so no more are requested
 }
 
-// startTuned fills in spec.Tuning, which has the guest's host CPUs and CPU weight, and calls start. If libvirt cannot
-// set a CPU weight, it calls start again without the weight.
+// startTuned fills in spec.Tuning with the guest's host CPUs and CPU weight (its share of CPU time when guests
+// compete), and calls start. If libvirt cannot set a weight, startTuned calls start again without one.
 func (d *Driver) startTuned(ctx context.Context, spec hypervisor.Spec, start func(hypervisor.Spec) error) error {
 	var err error
 	if spec.Pinning != nil {
@@ -66,8 +69,8 @@ func (d *Driver) startTuned(ctx context.Context, spec hypervisor.Spec, start fun
 }
 
 // isWeightUnsupported reports whether err means that libvirt cannot use the cpu cgroup controller, because qemu.conf
-// disables it or a container does not delegate it. Under systemd, libvirt sets the weight as a property of the guest's
-// scope, so the error can name that property.
+// disables it or a container does not provide it. The error may name the cgroup's file, or the systemd property through
+// which libvirt sets the weight.
 func isWeightUnsupported(err error) bool {
 	e, ok := errors.AsType[golibvirt.Error](err)
 	return ok && slices.ContainsFunc([]string{"CPU tuning is not available", "cpu.weight", "cpu.shares", "CPUWeight", "CPUShares"},
@@ -90,13 +93,15 @@ func (c *coreState) claim(instance string, cpus cpuset.Set) error {
 	return nil
 }
 
+// release ends the reservation that claim made.
 func (c *coreState) release(instance string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	delete(c.starting, instance)
 }
 
-// errCoresBusy does not name the other guest, because the instance's owner can read it.
+// errCoresBusy means that another guest can still run on a dedicated guest's cores. Its text does not name that guest,
+// because it is shown to the user who starts the instance.
 var errCoresBusy = fmt.Errorf("%w: another guest still uses the dedicated cores", hypervisor.ErrTransient)
 
 // vacateCores moves other guests' threads off a dedicated guest's cores. It returns nil only if no other guest can run
@@ -151,12 +156,13 @@ func (d *Driver) tuningOf(ctx context.Context, spec hypervisor.Spec) (t hypervis
 }
 
 // sharedCPUs returns the host CPUs for all of a guest's threads except dedicated vCPUs. own is the guest's dedicated
-// CPUs, if any. The result is then in the same NUMA node if possible.
+// CPUs, if any. If possible, the result is in the same NUMA node (a group of cores with their local memory) as own.
 func (d *Driver) sharedCPUs(ctx context.Context, own cpuset.Set) (cpuset.Set, error) {
 	leftover, known := d.cores.leftovers()
 	if !known {
-		// On a host without dedicated cores, one unreadable guest must not prevent all others from starting. If that
-		// guest holds leftover CPUs, repinExistingGuests later moves the new guests off them.
+		// On a host without dedicated cores, ignore the error, so that one guest with an unreadable definition does not
+		// prevent all others from starting. If that guest runs on leftover CPUs, repinExistingGuests later moves the
+		// new guests off those CPUs.
 		if _, err := d.readAffinities(ctx); err != nil && len(d.opt.Topology.Dedicated) > 0 {
 			return nil, err
 		}
@@ -177,6 +183,8 @@ func (d *Driver) sharedCPUs(ctx context.Context, own cpuset.Set) (cpuset.Set, er
 	return shared, nil
 }
 
+// leftovers returns the formerly dedicated CPUs on which dedicated guests still run. known is false until they have
+// been read.
 func (c *coreState) leftovers() (cpus cpuset.Set, known bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -186,11 +194,11 @@ func (c *coreState) leftovers() (cpus cpuset.Set, known bool) {
 // guestAffinity says on which host CPUs each thread of a running guest may run. An empty set means any CPU.
 type guestAffinity struct {
 	instance  string
-	dom       golibvirt.Domain
-	dedicated bool
-	vcpus     []cpuset.Set
-	ioThreads []cpuset.Set // libvirt numbers them from 1
-	emulator  cpuset.Set   // QEMU's main thread
+	dom       golibvirt.Domain // libvirt's handle of the guest
+	dedicated bool             // the guest has cores to itself
+	vcpus     []cpuset.Set     // by vCPU number
+	ioThreads []cpuset.Set     // the threads that serve disks; index 0 is libvirt's thread 1
+	emulator  cpuset.Set       // QEMU's main thread
 }
 
 // affinityOf reads the CPU affinity from the definition of a running domain. libvirt writes CPU lists in the kernel's
@@ -241,7 +249,7 @@ func (g guestAffinity) dedicatedCPUs(host topology.Host) cpuset.Set {
 	return host.WholeCores(cpuset.Of(slices.Concat(g.vcpus...)...))
 }
 
-// usableCPUs returns the CPUs that the guest holds or can run on.
+// usableCPUs returns the CPUs that are dedicated to the guest, or on which any of its threads may run.
 func (g guestAffinity) usableCPUs(host topology.Host) cpuset.Set {
 	all := g.dedicatedCPUs(host)
 	for _, set := range slices.Concat(g.vcpus, g.ioThreads, []cpuset.Set{g.emulator}) {
@@ -297,7 +305,7 @@ func (d *Driver) readAffinities(ctx context.Context) (guests []guestAffinity, er
 	defer d.cores.mu.Unlock()
 	held = held.Minus(d.opt.Topology.Dedicated)
 	if d.cores.known {
-		held = held.Intersect(d.cores.leftover) // a concurrent call may have seen a later state
+		held = held.Intersect(d.cores.leftover) // never grow the set: a concurrent call may have seen a guest end since
 	}
 	d.cores.leftover, d.cores.known = held, true
 	return guests, nil
@@ -307,7 +315,7 @@ func (d *Driver) readAffinities(ctx context.Context) (guests []guestAffinity, er
 func (d *Driver) repin(ctx context.Context, g guestAffinity) error {
 	host := d.opt.Topology
 	if !g.usableCPUs(host).Overlaps(host.Online()) {
-		return nil // the guest runs on the board's other kind of core (big.LITTLE), and cannot leave it
+		return nil // the host has fast and slow cores; the guest is on the kind that Mica no longer uses, and cannot move
 	}
 
 	want, err := d.sharedCPUs(ctx, g.dedicatedCPUs(host))
@@ -329,7 +337,8 @@ func (d *Driver) repin(ctx context.Context, g guestAffinity) error {
 		return nil // it was never pinned
 	}
 
-	// This also runs if the definition is right already, because an agent may have died between the two steps.
+	// Pin QEMU's helper threads, which libvirt does not pin. This is needed even if libvirt's pinning was right
+	// already, because Mica's host agent may have died just after pinThreads.
 	if err := pinHelperThreads(g.dom.Name, want); err != nil {
 		d.opt.Log.Warn("only the cpuset cgroup confines QEMU's helper threads", "instance_id", g.instance, "err", err)
 	}
@@ -359,8 +368,9 @@ func (d *Driver) pinThreads(ctx context.Context, g guestAffinity, cpus cpuset.Se
 	})
 }
 
-// repinExistingGuests moves the guests that were already running to the current shared CPUs, because --dedicated-cpus
-// may have changed. It returns when all have moved and no guest holds leftover CPUs, or when ctx ends.
+// repinExistingGuests moves the guests that were running before the driver was opened to the current shared CPUs,
+// because --dedicated-cpus may have changed. It returns when all have moved and no dedicated guest runs outside
+// --dedicated-cpus, or when ctx ends.
 func (d *Driver) repinExistingGuests(ctx context.Context) {
 	for logged := false; len(d.opt.Topology.Nodes) > 0; {
 		guests, err := d.readAffinities(ctx)

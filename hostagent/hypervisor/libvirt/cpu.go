@@ -6,7 +6,8 @@ import (
 )
 
 // setCPU sets the processor that the guest sees. If the spec names no CPU model, the guest gets the host's processor
-// under KVM ("host-passthrough"), and every feature that QEMU can emulate under TCG ("maximum").
+// under KVM ("host-passthrough"). Under QEMU's software emulator, TCG, it gets every feature that can be emulated
+// ("maximum").
 func setCPU(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	if spec.ARM64() {
 		d.CPU = arm64CPU(spec)
@@ -20,9 +21,9 @@ func setCPU(d *libvirtxml.Domain, spec hypervisor.Spec) {
 		// Migratable hides the host's features that would block a live migration.
 		d.CPU = &libvirtxml.DomainCPU{Mode: "host-passthrough", Check: "none", Migratable: "on"}
 	} else {
-		// Without the feature svm, QEMU's extended CPUID leaves end at 0x80000001. glibc 2.36 then finds no cache
-		// sizes, and its memcpy corrupts memory. 0x8000000a is the last leaf of a processor with svm, so guests with
-		// svm see no change.
+		// A guest queries its processor with the CPUID instruction, in numbered "leaves". Without the feature svm,
+		// QEMU's extended leaves end at 0x80000001, before those with the cache sizes. The memcpy of glibc 2.36 then
+		// corrupts memory. So raise the last leaf to 0x8000000a, which is what a guest with svm has anyway.
 		addQEMUArgs(d, "-global", "max-x86_64-cpu.min-xlevel=0x8000000a")
 	}
 

@@ -17,16 +17,16 @@ import (
 )
 
 // derivedFeatures are CPU features that QEMU derives from a guest's cores and threads, whatever its command line says.
-// Every version gives them to the guest, but only some report them: libvirt 11.3 with QEMU 10.0 lists them, and libvirt
-// 9.0 and 12.8 do not.
+// The guest gets them with every version of QEMU and libvirt, but not all versions report them: libvirt 11.3 with QEMU
+// 10.0 does, and libvirt 9.0 and 12.8 do not.
 var derivedFeatures = []string{"ht", "cmp_legacy"}
 
 // portableCPU converts the CPU that libvirt recorded for a running guest into a definition that every libvirt version
 // accepts.
 //
-// The record has check="full", which requires this host's QEMU to report exactly the same features. Versions report
-// features differently even if the guest sees no difference. So portableCPU turns that check off, and checkFeaturesKept
-// replaces it.
+// The recorded CPU has check="full", which requires the destination's QEMU to report exactly the same features.
+// Versions report features differently even if the guest sees no difference. So portableCPU turns that check off, and
+// checkFeaturesKept checks for lost features instead.
 func portableCPU(recorded *libvirtxml.DomainCPU) *libvirtxml.DomainCPU {
 	if !hasNamedModel(recorded) {
 		return recorded
@@ -41,8 +41,9 @@ func portableCPU(recorded *libvirtxml.DomainCPU) *libvirtxml.DomainCPU {
 	return &c
 }
 
-// incomingCPU returns the cookie with which to accept a migration, and the CPU that libvirt will request from QEMU. The
-// cookie is the XML that the source's libvirt sends to the destination's libvirt.
+// incomingCPU returns the cookie with which to accept a migration, and the CPU that libvirt will request from QEMU. A
+// cookie is XML that the source's libvirt sends to the destination's libvirt. offered is the cookie as received, and
+// definition is the guest's XML from the source.
 func incomingCPU(offered []byte, definition string) ([]byte, *libvirtxml.DomainCPU, error) {
 	cookie, c, err := portableCookie(offered)
 	if err != nil || c != nil {
@@ -58,11 +59,11 @@ func incomingCPU(offered []byte, definition string) ([]byte, *libvirtxml.DomainC
 	return cookie, def.CPU, nil
 }
 
-// portableCookie applies portableCPU to the CPU in a migration's first cookie. It returns the new cookie and that CPU,
-// which is nil if the cookie has none. The rest of the cookie is unchanged.
+// portableCookie applies portableCPU to the CPU in the cookie that begins a migration. It returns the new cookie and
+// that CPU, which is nil if the cookie has none. The rest of the cookie is unchanged.
 //
-// The offered definition has only the CPU that was requested at boot. The cookie has the CPU that the guest really got,
-// and the destination starts QEMU with that CPU.
+// Changing the guest's definition would not be enough: it has only the CPU that was requested at boot. The cookie has
+// the CPU that the guest really got, and the destination starts QEMU with that CPU.
 func portableCookie(cookie []byte) ([]byte, *libvirtxml.DomainCPU, error) {
 	decoder := xml.NewDecoder(bytes.NewReader(bytes.TrimSuffix(cookie, []byte{0})))
 	inRoot := false
@@ -95,7 +96,7 @@ func portableCookie(cookie []byte) ([]byte, *libvirtxml.DomainCPU, error) {
 	}
 }
 
-// replaceCPU applies portableCPU to the element at cookie[start:end].
+// replaceCPU applies portableCPU to the cpu element at cookie[start:end]. It returns the new cookie and the new CPU.
 func replaceCPU(cookie []byte, start, end int64) ([]byte, *libvirtxml.DomainCPU, error) {
 	recorded := new(libvirtxml.DomainCPU)
 	if err := recorded.Unmarshal(string(cookie[start:end])); err != nil {
@@ -111,9 +112,9 @@ func replaceCPU(cookie []byte, start, end int64) ([]byte, *libvirtxml.DomainCPU,
 	return slices.Concat(cookie[:start], []byte(text), cookie[end:]), c, nil
 }
 
-// checkFeaturesKept fails with hypervisor.ErrCPU if the QEMU that waits for a guest's memory lacks a CPU feature that
-// the guest had. compareCPU has already checked libvirt's prediction, including the features that the model implies.
-// This function checks what the started QEMU really provides.
+// checkFeaturesKept fails with hypervisor.ErrCPU if the QEMU that was started to receive a guest's memory lacks a
+// feature of had, the guest's previous CPU. compareCPU has only checked what libvirt predicts that QEMU can provide;
+// this function checks what it really provides.
 func (d *Driver) checkFeaturesKept(ctx context.Context, instance string, had *libvirtxml.DomainCPU) error {
 	if !hasNamedModel(had) {
 		return nil

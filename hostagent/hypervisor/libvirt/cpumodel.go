@@ -17,14 +17,15 @@ import (
 
 var _ hypervisor.CPUModeler = (*Driver)(nil)
 
-// topologyFeatures follow from a guest's cores and threads, so they are not part of a CPU model or of a comparison.
+// topologyFeatures are CPU features that depend only on a guest's numbers of cores and threads. They are left out when
+// CPU models are built or compared.
 var topologyFeatures = append([]string{"topoext"}, derivedFeatures...)
 
 // namedCPU returns the CPU element of a guest with a named CPU model, such as EPYC.
 //
-// The check is "none" because libvirt's "partial" check uses libvirt's definitions of the models. Those include
-// features that QEMU's definitions lack, such as monitor in EPYC. After the start, libvirt records the features that
-// the guest really got, and portableCPU requests them on the next host.
+// libvirt's check that the host can provide the model is turned off. It uses libvirt's definitions of the models, which
+// demand features that QEMU's definitions lack, such as "monitor" in EPYC. After the start, libvirt records the
+// features that the guest really got, and a migration requests those on the next host.
 func namedCPU(spec hypervisor.Spec) *libvirtxml.DomainCPU {
 	c := customCPU(spec.CPUModel.Name)
 	c.Check = "none"
@@ -42,6 +43,7 @@ func customCPU(model string) *libvirtxml.DomainCPU {
 	return &libvirtxml.DomainCPU{Mode: "custom", Match: "exact", Model: &libvirtxml.DomainCPUModel{Fallback: "forbid", Value: model}}
 }
 
+// hasNamedModel reports whether c names a CPU model, such as EPYC, instead of giving the guest the host's processor.
 func hasNamedModel(c *libvirtxml.DomainCPU) bool {
 	return c != nil && c.Mode == "custom" && c.Model != nil
 }
@@ -59,10 +61,12 @@ func requiredFeatures(c *libvirtxml.DomainCPU) (names []string) {
 
 // cpuQuery asks libvirt about the x86-64 processors that one QEMU can provide.
 type cpuQuery struct {
-	l                                 *golibvirt.Libvirt
+	l *golibvirt.Libvirt
+	// These select the QEMU: its path, its architecture, its machine type (chipset), and "kvm" or "qemu" (emulation).
 	emulator, arch, machine, virtType golibvirt.OptString
 }
 
+// cpuQuery returns a query about this host's QEMU. virtType is "kvm", or "qemu" for emulation.
 func (d *Driver) cpuQuery(l *golibvirt.Libvirt, virtType string) cpuQuery {
 	q := cpuQuery{l: l, arch: []string{cpuarch.X86.QEMU()}, machine: []string{cpuarch.X86.Machine()}, virtType: []string{virtType}}
 	if d.opt.Host.Emulator != "" {
@@ -80,8 +84,9 @@ func (q cpuQuery) capabilities() (*libvirtxml.DomainCPU, []libvirtxml.DomainCaps
 	return cpuCapabilities(text)
 }
 
-// cpuCapabilities parses libvirt's domain capabilities. The mode "host-model" describes the host's processor, and the
-// mode "custom" lists the named models.
+// parseCPUCapabilities returns the host's processor and the named models that the host can run, from libvirt's XML
+// about what guests can have (its domain capabilities). There, the mode "host-model" describes the host's processor,
+// and the mode "custom" lists the named models.
 func cpuCapabilities(text string) (own *libvirtxml.DomainCPU, usable []libvirtxml.DomainCapsCPUModel, err error) {
 	caps := libvirtxml.DomainCaps{CPU: &libvirtxml.DomainCapsCPU{}}
 	if err := caps.Unmarshal(text); err != nil {
@@ -107,8 +112,9 @@ func cpuCapabilities(text string) (own *libvirtxml.DomainCPU, usable []libvirtxm
 	return own, usable, nil
 }
 
-// expand returns c with all features of its model listed explicitly, except those that block migration. libvirt's
-// baseline call computes the features common to several CPUs, and is given only one here.
+// expand returns c with all features of its model listed explicitly, except those that block migration. It uses
+// libvirt's baseline call, which lists the features that several CPUs have in common, and so for one CPU lists them
+// all.
 func (q cpuQuery) expand(c *libvirtxml.DomainCPU) (*libvirtxml.DomainCPU, error) {
 	text, err := c.Marshal()
 	if err != nil {
@@ -144,8 +150,8 @@ func (q cpuQuery) hasFeatures(cpu string) bool {
 	return !slices.ContainsFunc(requiredFeatures(&theirs), func(name string) bool { return !slices.Contains(has, name) })
 }
 
-// Processor implements hypervisor.CPUModeler. arm64 has no CPU models, because KVM can only pass the host's processor
-// through there.
+// Processor implements hypervisor.CPUModeler: it returns the CPU models and features that this host can give to guests.
+// arm64 has no CPU models, because a KVM guest there always sees the host's processor.
 func (d *Driver) Processor(ctx context.Context, a hypervisor.Accel) (hypervisor.Processor, error) {
 	if d.opt.Host.Arch == cpuarch.ARM64 {
 		return hypervisor.Processor{}, nil
@@ -172,8 +178,8 @@ func (d *Driver) Processor(ctx context.Context, a hypervisor.Accel) (hypervisor.
 	return out, nil
 }
 
-// describeProcessor lists the host's features, and ranks the usable models: those of the host's vendor first, and then
-// by their number of features.
+// describeProcessor lists the features of own, the host's processor, and ranks the usable 64-bit models: those of the
+// host's vendor first, and then those with the most features. expand spells out all features of a CPU.
 func describeProcessor(own *libvirtxml.DomainCPU, usable []libvirtxml.DomainCapsCPUModel,
 	expand func(*libvirtxml.DomainCPU) (*libvirtxml.DomainCPU, error),
 ) (hypervisor.Processor, error) {
@@ -213,8 +219,8 @@ func describeProcessor(own *libvirtxml.DomainCPU, usable []libvirtxml.DomainCaps
 	return out, nil
 }
 
-// liveDomain returns the definition of a running guest. If it has a named CPU model, it lists the features that the
-// guest really got.
+// liveDomain returns the definition of a running guest. If the guest has a named CPU model, the definition lists the
+// features that the guest really got.
 func liveDomain(l *golibvirt.Libvirt, dom golibvirt.Domain) (*libvirtxml.Domain, error) {
 	text, err := l.DomainGetXMLDesc(dom, 0)
 	if err != nil {
@@ -224,8 +230,8 @@ func liveDomain(l *golibvirt.Libvirt, dom golibvirt.Domain) (*libvirtxml.Domain,
 	return def, def.Unmarshal(text)
 }
 
-// guestCPU describes the processor that a running guest sees, for compareCPU on another host. It is empty on arm64, where
-// libvirt cannot compare features.
+// guestCPU returns XML that describes the processor that a running guest sees, for compareCPU on another host. It is
+// empty on arm64, where libvirt cannot compare features.
 func (d *Driver) guestCPU(l *golibvirt.Libvirt, dom golibvirt.Domain) (string, error) {
 	if d.opt.Host.Arch == cpuarch.ARM64 {
 		return "", nil
@@ -266,8 +272,8 @@ func comparableCPUXML(c *libvirtxml.DomainCPU) (string, error) {
 	return out.Marshal()
 }
 
-// compareCPU has libvirt compare a guest's processor with what this host can provide. It fails with hypervisor.ErrCPU,
-// and names the missing features, if the guest would lose any.
+// compareCPU has libvirt compare cpu, the XML of a guest's processor, with what this host can provide. It fails with
+// hypervisor.ErrCPU, and names the missing features, if the guest would lose any.
 func (d *Driver) compareCPU(ctx context.Context, spec hypervisor.Spec, cpu string) error {
 	if cpu == "" {
 		return nil
@@ -276,8 +282,9 @@ func (d *Driver) compareCPU(ctx context.Context, spec hypervisor.Spec, cpu strin
 	err := d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) error {
 		q := d.cpuQuery(l, virtType(spec.Accel))
 		_, err := l.ConnectCompareHypervisorCPU(q.emulator, q.arch, q.machine, q.virtType, cpu, uint32(golibvirt.ConnectCompareCPUFailIncompatible))
-		// For a guest that has its host's processor, the model is only the closest name that libvirt knows. That
-		// model's definition differs between libvirt versions, so accept any host that has all of the listed features.
+		// If the guest sees its previous host's processor, cpu names only the closest model that libvirt knows. That
+		// model's definition differs between libvirt versions, so accept this host if it has all of the listed
+		// features.
 		if hasCode(err, golibvirt.ErrCPUIncompatible) && spec.CPUModel.Name == "" && q.hasFeatures(cpu) {
 			return nil
 		}
@@ -323,7 +330,8 @@ func (d *Driver) savedDefinition(l *golibvirt.Libvirt, dom golibvirt.Domain) (st
 	return saved.Marshal()
 }
 
-// compareSavedCPU calls compareCPU for a saved guest, if that guest has a named CPU model.
+// compareSavedCPU checks that this host can provide the processor in def, the definition that was saved with a guest's
+// memory. It checks only named CPU models on x86-64.
 func (d *Driver) compareSavedCPU(ctx context.Context, spec hypervisor.Spec, def *libvirtxml.Domain) error {
 	if !hasNamedModel(def.CPU) || spec.ARM64() {
 		return nil

@@ -12,21 +12,22 @@ import (
 var _ hypervisor.CPUSharer = (*Driver)(nil)
 
 const (
-	// burstableDivisor divides the CPU weight of a burstable guest.
+	// burstableDivisor lowers the CPU weight of a burstable guest, one whose instance type (such as t3) is meant to be
+	// mostly idle.
 	burstableDivisor = 4
 	// maxWeightFactor limits a weight to this multiple of the default. In cgroup v2, the default of cpu.weight is 100
 	// and its maximum is 10,000.
 	maxWeightFactor = 100
 
-	// The kernel grants a quota of CPU time in each period. Both are in microseconds.
-	quotaPeriod = 100_000
-	minQuota    = 1000
-	noQuota     = -1
+	// The kernel limits a vCPU by granting it a quota of CPU time in each period.
+	quotaPeriod = 100_000 // microseconds
+	minQuota    = 1000    // microseconds; the kernel accepts no less
+	noQuota     = -1      // removes the limit
 )
 
 // weightOf returns a guest's CPU weight, or 0 if the host cannot set weights. The kernel divides CPU time between
-// cgroups by weight, and each guest is one cgroup. The weight grows with the number of vCPUs, because several small
-// guests would otherwise get more than one large guest with as many vCPUs.
+// cgroups by weight, and each guest is one cgroup. The weight grows with the number of vCPUs, because with equal
+// weights, four guests of one vCPU would get four times as much as one guest of four.
 func (d *Driver) weightOf(vcpus int, burstable bool) int {
 	if d.cores.noWeight.Load() {
 		return 0
@@ -40,8 +41,8 @@ func (d *Driver) weightOf(vcpus int, burstable bool) int {
 	return min(weight, standard*maxWeightFactor)
 }
 
-// ShareCPU implements hypervisor.CPUSharer. The limit applies to the vCPUs' threads and not to the whole of QEMU, which
-// must stay fast enough for its monitor, migrations and snapshots.
+// ShareCPU implements hypervisor.CPUSharer: it sets a guest's CPU weight and limit. The limit applies only to the
+// vCPUs' threads, because the rest of QEMU must stay fast enough for libvirt's commands, migrations and snapshots.
 func (d *Driver) ShareCPU(ctx context.Context, instance string, share hypervisor.CPUShare) error {
 	weight := d.weightOf(share.VCPUs, share.Burstable)
 	if weight == 0 {
@@ -49,7 +50,8 @@ func (d *Driver) ShareCPU(ctx context.Context, instance string, share hypervisor
 	}
 
 	err := d.measure(ctx, instance, func(l *golibvirt.Libvirt, dom golibvirt.Domain) error {
-		// Reading does not wait for the guest's other jobs, and usually shows that nothing has to change.
+		// Read the parameters first. Unlike setting them, that does not wait for libvirt's other work on the guest, and
+		// usually nothing has to change.
 		const enoughParameters = 16
 		have, err := l.DomainGetSchedulerParametersFlags(dom, enoughParameters, uint32(golibvirt.DomainAffectLive))
 		if err != nil {
@@ -68,7 +70,8 @@ func (d *Driver) ShareCPU(ctx context.Context, instance string, share hypervisor
 	return nil
 }
 
-// schedulerChanges returns the scheduler parameters that must change to give a guest the weight and the limit.
+// schedulerChanges returns the scheduler parameters that must change from have to give a guest the weight and the
+// limit. limit is the fraction of a CPU that each vCPU may use, or 0 for no limit.
 func schedulerChanges(have []golibvirt.TypedParam, weight int, limit float64) (changes []golibvirt.TypedParam) {
 	var haveWeight uint64
 	var haveQuota int64

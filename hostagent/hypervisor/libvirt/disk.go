@@ -32,14 +32,15 @@ func addDisks(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	}
 }
 
-// newDisk returns a volume as a virtio disk. It states the format of every file in the backing chain, so that libvirt
-// and QEMU never guess it from data that a guest has written.
+// newDisk returns a volume as a virtio disk with a device name such as vda. It states the format of the volume's file
+// and of its backing files, so that libvirt and QEMU never guess a format from data that a guest has written.
 //
 // Cache "writeback" uses the host's page cache, so guests of the same image share its pages. A guest's flush still
 // causes an fsync. Discard "unmap" frees the host's space when the guest trims blocks.
 func newDisk(v hypervisor.Disk, name string) libvirtxml.DomainDisk {
-	// If the host's storage is full, pause the guest ("enospace") instead of giving it I/O errors. If the disk still
-	// loads from an NBD server, pause on every error ("stop"), because that server will come back.
+	// If the host's storage is full, pause the guest ("enospace") instead of giving it I/O errors. If the disk's data
+	// is still being loaded from a Network Block Device (NBD) server, pause on every error ("stop"), because an outage
+	// of that server is temporary.
 	onWrite, onRead := "enospace", "report"
 	if v.Backing != nil && v.Backing.Socket != "" {
 		onWrite, onRead = "stop", "stop"
@@ -59,7 +60,7 @@ func newDisk(v hypervisor.Disk, name string) libvirtxml.DomainDisk {
 	}
 }
 
-// diskSource returns the source element for a volume: a file, or an RBD image in Ceph.
+// diskSource returns the XML element that says where a volume's data is: in a file, or in a Ceph block device (RBD).
 func diskSource(v hypervisor.Disk) *libvirtxml.DomainDiskSource {
 	s := &libvirtxml.DomainDiskSource{Encryption: luksEncryption(v.Path, v.Passphrase)}
 	if v.Ceph == nil {
@@ -88,8 +89,8 @@ func ioTune(s hypervisor.Shape) *libvirtxml.DomainDiskIOTune {
 // ioOperationSize is the largest read or write that EC2 counts as one operation.
 const ioOperationSize = 256 << 10
 
-// resizeAndThrottle returns the call that applies the wanted I/O limits and size to an attached disk. The domain's XML
-// does not contain the current size, so the call asks QEMU for it.
+// resizeAndThrottle returns the libvirt call that applies the wanted I/O limits and size to the attached disk have. The
+// guest's XML does not contain the disk's current size, so the call asks QEMU for it.
 func resizeAndThrottle(have libvirtxml.DomainDisk, want hypervisor.Shape) plugCall {
 	name, limits := have.Target.Dev, cmp.Or(ioTune(want), &libvirtxml.DomainDiskIOTune{})
 	return func(l *golibvirt.Libvirt, dom golibvirt.Domain) error {
@@ -120,7 +121,7 @@ func resizeAndThrottle(have libvirtxml.DomainDisk, want hypervisor.Shape) plugCa
 			return err
 		}
 
-		// An inconsistent dirty bitmap has blocked the resize.
+		// A broken bitmap of changed blocks has prevented the resize. Remove it and try again.
 		if err := (qmp{l, dom}).dropBrokenBitmaps(); err != nil {
 			return err
 		}
@@ -128,8 +129,9 @@ func resizeAndThrottle(have libvirtxml.DomainDisk, want hypervisor.Shape) plugCa
 	}
 }
 
-// dropBrokenBitmaps removes the inconsistent dirty bitmaps that a killed QEMU has left in a guest's disks. They are
-// useless, libvirt does not know them, and QEMU refuses to resize a disk that has one.
+// dropBrokenBitmaps removes the inconsistent dirty bitmaps from a guest's disks. A dirty bitmap marks the blocks
+// changed since a backup, and becomes inconsistent if QEMU is killed before saving it. It is then useless and unknown
+// to libvirt, and QEMU refuses to resize its disk.
 func (q qmp) dropBrokenBitmaps() error {
 	var nodes []struct {
 		Name    string `json:"node-name"`
@@ -173,11 +175,12 @@ func freeDiskName(have []libvirtxml.DomainDisk, want string) string {
 	}
 }
 
-// backingChain returns the chain of backing files, which supply the blocks that a qcow2 overlay has not written. An
-// empty element ends the chain. Without it, libvirt would search the last file's header for more backing files.
+// backingChain returns the XML for v and the backing files below it, which supply the blocks that a qcow2 disk has not
+// written itself. An empty element ends the chain. Without that element, libvirt would search the last file's header
+// for more backing files.
 //
-// Backing files are shared between guests. Relabel "no" keeps root as their owner, because libvirt would otherwise give
-// them to QEMU's user, who could then write to an image.
+// Backing files are shared between guests. Relabel "no" keeps root as their owner. By default, libvirt would give them
+// to QEMU's user, and one guest's QEMU could then change the image of others.
 func backingChain(v *hypervisor.Disk) *libvirtxml.DomainDiskBackingStore {
 	if v == nil {
 		return &libvirtxml.DomainDiskBackingStore{}

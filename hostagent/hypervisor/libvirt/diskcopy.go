@@ -22,6 +22,7 @@ func diskWithSerial(all []libvirtxml.DomainDisk, serial string) libvirtxml.Domai
 	return libvirtxml.DomainDisk{}
 }
 
+// sourceFile returns the path of a disk source, or "" if the source is not a file.
 func fileOf(s *libvirtxml.DomainDiskSource) string {
 	if s == nil || s.File == nil {
 		return ""
@@ -29,9 +30,10 @@ func fileOf(s *libvirtxml.DomainDiskSource) string {
 	return s.File.File
 }
 
-// DiskCopy implements hypervisor.DiskCopier.
+// DiskCopy implements hypervisor.DiskCopier. It returns the progress of copying the disk with a serial number to
+// another file.
 func (d *Driver) DiskCopy(ctx context.Context, instance string, epoch int64, serial string) (out hypervisor.DiskCopy, err error) {
-	// While an earlier call is stuck, that call may still switch the disk to its copy.
+	// An earlier call that QEMU has not answered may still switch the disk to its copy, so the file in use is unknown.
 	if err := d.pool.checkCallAllowed(instance, false); err != nil {
 		return out, err
 	}
@@ -63,8 +65,9 @@ func (d *Driver) DiskCopy(ctx context.Context, instance string, epoch int64, ser
 	return out, mapNoDomain(err)
 }
 
-// withExclusiveDiskJobs runs a call for a disk, and prevents a backup, migration or block pull from starting meanwhile.
-// It returns ErrBusy if one is in progress. pull.go explains why they must not overlap.
+// withExclusiveDiskJobs runs call with the device name of the disk that has the serial number. Meanwhile it keeps a
+// backup, a migration or a block pull (the background loading of a disk's data) from starting, because QEMU can crash
+// if such jobs overlap. It returns ErrBusy if one is in progress.
 func (d *Driver) withExclusiveDiskJobs(ctx context.Context, instance string, epoch int64, serial string, call func(*golibvirt.Libvirt, golibvirt.Domain, string) error) error {
 	lock := d.pullLock(instance)
 	if !lock.TryLock() {
@@ -89,16 +92,17 @@ func (d *Driver) withExclusiveDiskJobs(ctx context.Context, instance string, epo
 	return mapNoDomain(d.callQEMU(ctx, instance, d.opt.StartLimit, false, func(l *golibvirt.Libvirt) error { return call(l, dom, disk.Target.Dev) }))
 }
 
-// StartCopy implements hypervisor.DiskCopier.
+// StartCopy implements hypervisor.DiskCopier. It begins to copy the disk with the serial number to.Serial into the file
+// to.Path.
 func (d *Driver) StartCopy(ctx context.Context, instance string, epoch int64, to hypervisor.Disk) error {
 	text, err := (&libvirtxml.DomainDisk{Driver: &libvirtxml.DomainDiskDriver{Type: to.Format}, Source: diskSource(to), BackingStore: backingChain(to.Backing)}).Marshal()
 	if err != nil {
 		return err
 	}
 
-	// Shallow copies only the top file, and not its backing image. ReuseExt writes to the existing file instead of
-	// creating it. TransientJob accepts that the job is lost if QEMU exits; without it, libvirt refuses to copy a disk
-	// of a persistent domain.
+	// Shallow copies only the disk's own file, and not its backing image. ReuseExt writes to the existing file instead
+	// of creating it. TransientJob accepts that the job is lost if QEMU exits; without it, libvirt refuses to copy a
+	// disk of a guest whose definition it stores permanently, as it does for Mica's guests.
 	const flags = golibvirt.DomainBlockCopyShallow | golibvirt.DomainBlockCopyReuseExt | golibvirt.DomainBlockCopyTransientJob
 	return d.withSecrets(ctx, secretsOf([]hypervisor.Disk{to}), func() error {
 		return d.withExclusiveDiskJobs(ctx, instance, epoch, to.Serial, func(l *golibvirt.Libvirt, dom golibvirt.Domain, dev string) error {
@@ -107,7 +111,8 @@ func (d *Driver) StartCopy(ctx context.Context, instance string, epoch int64, to
 	})
 }
 
-// SwitchToCopy implements hypervisor.DiskCopier.
+// SwitchToCopy implements hypervisor.DiskCopier. It pauses the guest, switches the disk to its copy, and leaves the
+// guest paused.
 func (d *Driver) SwitchToCopy(ctx context.Context, instance string, epoch int64, serial string) error {
 	return d.withExclusiveDiskJobs(ctx, instance, epoch, serial, func(l *golibvirt.Libvirt, dom golibvirt.Domain, dev string) error {
 		if err := l.DomainSuspend(dom); err != nil {
@@ -118,7 +123,7 @@ func (d *Driver) SwitchToCopy(ctx context.Context, instance string, epoch int64,
 	})
 }
 
-// CancelCopy implements hypervisor.DiskCopier.
+// CancelCopy implements hypervisor.DiskCopier. The disk keeps its current file.
 func (d *Driver) CancelCopy(ctx context.Context, instance string, epoch int64, serial string) error {
 	dom, have, err := d.activeDevices(ctx, instance, epoch)
 	if err != nil {
@@ -127,6 +132,7 @@ func (d *Driver) CancelCopy(ctx context.Context, instance string, epoch int64, s
 	return d.cancelCopies(ctx, instance, dom, diskWithSerial(have.Disks, serial))
 }
 
+// cancelCopies aborts the copy of each of the disks that is being copied.
 func (d *Driver) cancelCopies(ctx context.Context, instance string, dom golibvirt.Domain, disks ...libvirtxml.DomainDisk) error {
 	for _, disk := range disks {
 		if disk.Mirror == nil {
@@ -146,9 +152,9 @@ func (d *Driver) cancelCopies(ctx context.Context, instance string, dom golibvir
 	return nil
 }
 
-// stopJobs cancels a guest's block pulls and disk copies, and prevents new ones until the caller calls allow. Backups,
-// migrations and saves need that. They can also make QEMU reopen the guest's files, so stopJobs repairs the files'
-// owner.
+// stopDiskJobs cancels the background loading and copying of a guest's disks, and prevents new such jobs until the
+// caller calls allow. It prepares for a backup, a migration or the saving of memory. Those operations can make QEMU
+// reopen the guest's files, so stopDiskJobs also makes QEMU's user the files' owner again.
 func (d *Driver) stopJobs(ctx context.Context, instance string, dom golibvirt.Domain) (allow func(), err error) {
 	if allow, err = d.stopPulls(ctx, instance, dom, d.opt.CallLimit); err != nil {
 		return nil, err
@@ -163,7 +169,7 @@ func (d *Driver) stopJobs(ctx context.Context, instance string, dom golibvirt.Do
 		return nil, mapNoDomain(err)
 	}
 
-	if _, err := d.takeDisks(ctx, dom); err != nil { // QEMU may have access anyway
+	if _, err := d.takeDisks(ctx, dom); err != nil { // only warn, because QEMU may be able to open them anyway
 		d.opt.Log.Warn("cannot give a guest's files to QEMU's user", "instance_id", instance, "err", err)
 	}
 	return allow, nil

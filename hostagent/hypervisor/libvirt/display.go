@@ -6,8 +6,8 @@ import (
 )
 
 // addDisplay adds a graphics card and a VNC server, if the spec asks for them. The server never listens on a TCP port.
-// It uses a Unix socket in the domain's private directory, whose path and permissions libvirt sets. Start omits the
-// display if QEMU was built without VNC.
+// It uses a Unix socket in libvirt's private directory for the guest, and libvirt sets the socket's path and
+// permissions. If QEMU was built without VNC, Driver.Start has already cleared spec.VNC.
 func addDisplay(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	d.Devices.Videos = []libvirtxml.DomainVideo{{Model: libvirtxml.DomainVideoModel{Type: "none"}}}
 	if !spec.VNC {
@@ -43,7 +43,7 @@ func vncSocketOf(definition string) string {
 	return ""
 }
 
-// hasVNC reports whether libvirt's domain capabilities list VNC.
+// hasVNC reports whether VNC is listed in capabilities, libvirt's XML about the devices that this host's QEMU supports.
 func hasVNC(capabilities string) bool {
 	var caps libvirtxml.DomainCaps
 	if err := caps.Unmarshal(capabilities); err != nil || caps.Devices == nil || caps.Devices.Graphics == nil {

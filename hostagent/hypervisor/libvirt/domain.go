@@ -9,18 +9,18 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// A configurator adds one device or feature to a domain's definition. Most have their own small file.
+// A configurator adds one device or feature to a guest's definition, which libvirt calls a domain.
 type configurator func(d *libvirtxml.Domain, spec hypervisor.Spec)
 
-// configurators build a guest's hardware. Their order is the order of the PCI slots. addRootPorts is last, because it
-// counts the other devices.
+// configurators build a guest's hardware. Devices get their PCI slots in this order. addRootPorts is last, because it
+// counts the other devices to add enough PCIe ports for them.
 var configurators = []configurator{
 	setSMBIOS, setFirmware, setCPU, addHyperV, addDisks, moveDisksToSCSI, addCDDrives, addNICs, addConsole, addDisplay, addTablet, addRNG, addBalloon, addPanicDevice, addWatchdog, addTPM, addGuestAgentChannel,
 	setTuning, setMemorySharing, addHostDevices, addRootPorts,
 }
 
-// DomainXML returns libvirt's definition of a guest, which libvirt calls a domain. The definition is complete, so
-// libvirt and QEMU never have to inspect a file that a guest has written.
+// DomainXML returns libvirt's definition of a guest. prefix begins the domain's name. The definition states every
+// disk's format and backing files, so libvirt and QEMU never have to inspect a file that a guest has written.
 func DomainXML(prefix string, spec hypervisor.Spec) (string, error) {
 	if spec.ARM64() && spec.UEFI == nil {
 		return "", fmt.Errorf("domain of %s: an arm64 guest can only boot with UEFI", spec.Instance)
@@ -71,7 +71,7 @@ func DomainXML(prefix string, spec hypervisor.Spec) (string, error) {
 	return xml + "\n", nil
 }
 
-// virtType returns libvirt's domain type. "qemu" means emulation by TCG.
+// virtType returns libvirt's name for an accelerator: "kvm", or "qemu" for emulation in software.
 func virtType(a hypervisor.Accel) string {
 	if a == hypervisor.KVM {
 		return "kvm"

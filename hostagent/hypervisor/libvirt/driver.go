@@ -25,18 +25,18 @@ import (
 // Options configure the connection to libvirtd and its timeouts. A zero field takes the default that its comment names.
 type Options struct {
 	Sockets      []string        // tried in order; default libvirtd's socket, then virtqemud's
-	URI          string          // default qemu:///system
+	URI          string          // selects libvirt's driver; default qemu:///system
 	Prefix       string          // prefix of domain names; default mica
-	TPMDir       string          // libvirt's directory of TPM states, by domain UUID; default /var/lib/libvirt/swtpm
+	TPMDir       string          // where libvirt keeps the data of guests' emulated TPM chips; default /var/lib/libvirt/swtpm
 	CallLimit    time.Duration   // timeout of an ordinary call; default 30 s
 	GuestLimit   time.Duration   // timeout of a call that a guest's QEMU answers; default 10 s
-	StartLimit   time.Duration   // timeout of a guest's start, before which libvirt may probe QEMU; default 3 min
+	StartLimit   time.Duration   // timeout of a guest's start and other slow calls; default 3 min
 	PingInterval time.Duration   // interval of checks that libvirtd is alive; default 10 s
 	ConnectWait  time.Duration   // how long a call waits for a connection; default 2 s
 	Backoff      backoff.Policy  // pause between connection attempts; default from 100 ms to 5 s
 	Log          *slog.Logger    // default slog.Default()
 	Host         hypervisor.Host // settings of all guests
-	Topology     topology.Host   // the host's CPUs and dedicated cores; zero leaves all guests unpinned
+	Topology     topology.Host   // the host's CPUs and dedicated cores; zero lets every guest run on any CPU
 }
 
 func (o Options) withDefaults() Options {
@@ -74,43 +74,43 @@ func (o Options) withDefaults() Options {
 // Driver runs guests through libvirt. Create it with Open.
 type Driver struct {
 	opt  Options
-	conn supervisor
-	stop context.CancelFunc
-	done chan struct{}
+	conn supervisor         // the main connection to libvirtd
+	stop context.CancelFunc // stops the background goroutines
+	done chan struct{}      // closed when they have returned
 
-	minIOThreadQEMU int // the first major version of QEMU that gets I/O threads; tests lower it
+	minIOThreadQEMU int // the oldest major version of QEMU in which Mica gives disks their own threads; tests lower it
 
-	pool         connPool
-	userCache    qemuUserCache
-	cores        coreState
-	measurements measurementSet
-	freezing     sync.Map // instances whose file systems this process is freezing or thawing now
-	panicRepairs sync.Map // instances for which ensureResetAfterPanic is running
-	execCalls    execLimiter
-	pullLocks    sync.Map // *sync.RWMutex by instance: see pullLock
-	diskLocks    sync.Map // *sync.Mutex by instance: see lockDisks
+	pool         connPool       // further connections, for calls that wait for a guest's QEMU
+	userCache    qemuUserCache  // the Unix user and group that QEMU runs as
+	cores        coreState      // for placing guests on the host's CPUs
+	measurements measurementSet // the guests whose statistics are being read
+	freezing     sync.Map       // instances whose file systems this process is freezing or thawing now
+	panicRepairs sync.Map       // instances for which ensureResetAfterPanic is running
+	execCalls    execLimiter    // limits concurrent requests to qemu-guest-agent
+	pullLocks    sync.Map       // *sync.RWMutex by instance; held to keep the background loading or copying of its disks from starting
+	diskLocks    sync.Map       // *sync.Mutex by instance; keeps the start of a backup apart from attaching or detaching a disk
 
 	mu          sync.Mutex
-	subscribers map[chan hypervisor.Event]struct{}
-	reboots     map[string]rebootCount // by instance
-	// shutdowns has QEMU's shutdown events by instance. listeningSince is when the current session subscribed to them.
+	subscribers map[chan hypervisor.Event]struct{} // the channels that Events has returned
+	reboots     map[string]rebootCount             // by instance
+	// shutdowns has QEMU's shutdown events by instance, which tell who shut a guest down.
 	shutdowns      map[string]*shutdownEvents
-	listeningSince time.Time
+	listeningSince time.Time // when the current connection subscribed to those events
 }
 
-// rebootCount counts a guest's reboots. One reboot can cause a burst of reset events, because the BIOS (SeaBIOS) resets
-// the machine a few more times after a soft reset.
+// rebootHistory counts a guest's reboots, and records when some of their causes last occurred. One reboot can cause a
+// burst of reset events, because the BIOS (SeaBIOS) resets the machine a few more times after a soft reset.
 type rebootCount struct {
-	n          int
+	n          int       // the number of reboots
 	burstStart time.Time // the first reset of the latest burst
 	lastReset  time.Time // the last reset of that burst
 
-	watchdog time.Time // when the watchdog last expired
+	watchdog time.Time // when the guest's watchdog timer last expired, which resets a hung guest
 	panicked time.Time // when the kernel last panicked
 }
 
 // resetBurstGap is the longest interval between two resets of the same reboot. A small guest on a fast host can boot
-// within that time, so a requested reboot ends the previous burst explicitly.
+// and be rebooted again within that time, so Mica calls endBurst when it requests a reboot.
 const resetBurstGap = 3 * time.Second
 
 // endBurst makes the next reset count as a new reboot.
@@ -170,15 +170,15 @@ func (d *Driver) Close() {
 	<-d.done
 }
 
-// Host implements hypervisor.Configured.
+// Host implements hypervisor.HostSettingsProvider. It returns the settings that all guests share.
 func (d *Driver) Host() hypervisor.Host { return d.opt.Host }
 
-// Start implements hypervisor.Hypervisor.
+// Start implements hypervisor.Hypervisor. It chooses the guest's host CPUs, starts its QEMU, and leaves it paused.
 func (d *Driver) Start(ctx context.Context, spec hypervisor.Spec) error {
 	return d.startTuned(ctx, spec, func(spec hypervisor.Spec) error { return d.boot(ctx, spec) })
 }
 
-// boot starts a guest from its disks.
+// boot starts a paused guest that will boot from its disks, as opposed to continuing from saved memory.
 func (d *Driver) boot(ctx context.Context, spec hypervisor.Spec) error {
 	return d.start(ctx, spec, func() (string, error) {
 		spec := d.withHostSettings(ctx, spec)
@@ -187,7 +187,8 @@ func (d *Driver) boot(ctx context.Context, spec hypervisor.Spec) error {
 	})
 }
 
-// start defines a domain and starts it paused. It does nothing if the guest is already running or paused.
+// start defines a domain with the XML that definition returns, and starts it paused. It does nothing if the guest is
+// already running or paused.
 func (d *Driver) start(ctx context.Context, spec hypervisor.Spec, definition func() (string, error)) error {
 	fail := func(err error) error { return fmt.Errorf("start %s/%d: %w", spec.Instance, spec.Epoch, err) }
 	_, g, err := d.find(ctx, spec.Instance)
@@ -224,8 +225,9 @@ func (d *Driver) start(ctx context.Context, spec hypervisor.Spec, definition fun
 	d.forgetReboots(spec.Instance)
 	d.resetShutdownEvents(spec.Instance)
 
-	// "Create" starts QEMU. Start the guest paused, because its tap devices are still in the host's network namespace.
-	// It must not send a frame before the caller has moved them behind the VPC's firewall.
+	// libvirt's "Create" starts QEMU. Start the guest paused, because the host's ends of its network interfaces (tap
+	// devices) are still in the host's network namespace. The guest must not send a frame before the caller has moved
+	// those devices behind the VPC's firewall.
 	err = d.withSecrets(ctx, secretsOf(spec.Disks), func() error {
 		return d.callQEMU(ctx, spec.Instance, d.opt.StartLimit, false, func(l *golibvirt.Libvirt) error {
 			_, err := l.DomainCreateWithFlags(dom, uint32(golibvirt.DomainStartPaused))
@@ -254,7 +256,8 @@ func (d *Driver) supportsVNC(ctx context.Context, a hypervisor.Accel) bool {
 	return err == nil && hasVNC(caps)
 }
 
-// Observe implements hypervisor.Hypervisor.
+// Observe implements hypervisor.Hypervisor. It returns the instance's guest, or all of Mica's guests if instance is
+// empty.
 func (d *Driver) Observe(ctx context.Context, instance string) ([]hypervisor.Guest, error) {
 	if instance != "" {
 		dom, g, err := d.find(ctx, instance)
@@ -309,8 +312,8 @@ func (d *Driver) find(ctx context.Context, instance string) (golibvirt.Domain, h
 	return dom, g, err
 }
 
-// observeDomain reads a domain's epoch, state and devices. It reads the reboot count before the state, so the count is
-// never newer than the state.
+// observeDomain reads a domain's epoch, state and devices. It reads the reboot count first, so that a caller who sees a
+// reboot counted never gets the state from before that reboot.
 func (d *Driver) observeDomain(ctx context.Context, dom golibvirt.Domain, instance string) (hypervisor.Guest, error) {
 	var meta string
 	var state, reason int32
@@ -363,7 +366,7 @@ func (d *Driver) observeDomain(ctx context.Context, dom golibvirt.Domain, instan
 	return g, readDevices(definition, &g)
 }
 
-// Describe implements hypervisor.Describer.
+// Describe implements hypervisor.Describer. It returns the guest's XML, and shell commands that inspect the guest.
 func (d *Driver) Describe(ctx context.Context, instance string) (hypervisor.Description, error) {
 	dom, _, err := d.find(ctx, instance)
 	if err != nil {
@@ -392,6 +395,7 @@ func (d *Driver) Describe(ctx context.Context, instance string) (hypervisor.Desc
 	}}, nil
 }
 
+// hasCode reports whether err is a libvirt error with that code.
 func hasCode(err error, code golibvirt.ErrorNumber) bool {
 	e, ok := errors.AsType[golibvirt.Error](err)
 	return ok && e.Code == uint32(code)

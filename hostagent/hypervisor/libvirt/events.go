@@ -11,7 +11,8 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// Events implements hypervisor.Hypervisor.
+// Events implements hypervisor.Hypervisor. The channel delivers hints that a guest may have changed, and is closed when
+// ctx ends.
 func (d *Driver) Events(ctx context.Context) <-chan hypervisor.Event {
 	ch := make(chan hypervisor.Event, 256)
 	d.mu.Lock()
@@ -39,9 +40,9 @@ func (d *Driver) report(instance, what string) {
 	}
 }
 
-// subscribe registers a new session for libvirt's events. It then reports that any guest may have changed, because
-// events were lost while there was no session. Subscriptions are never cancelled, because that can deadlock
-// go-libvirt's reader on a live connection.
+// subscribe registers a new connection to libvirtd for libvirt's events. It then reports that any guest may have
+// changed, because events were lost while there was no connection. Subscriptions are never cancelled, because
+// cancelling one on an open connection can deadlock go-libvirt.
 func (d *Driver) subscribe(s *session) error {
 	forever := context.Background()
 	err := s.callWithTimeout(forever, d.opt.CallLimit, func(l *golibvirt.Libvirt) error {
@@ -95,8 +96,8 @@ func (d *Driver) subscribe(s *session) error {
 	return nil
 }
 
-// subscribeWatchdogs records when a guest's watchdog expires. QEMU resets the guest by itself, even while Mica's agent
-// is not running.
+// subscribeWatchdogs subscribes to the expiry of guests' watchdogs, the timers that detect a hung guest. Mica only
+// records the event: QEMU resets the guest by itself, even while Mica's host agent is not running.
 func (d *Driver) subscribeWatchdogs(l *golibvirt.Libvirt) error {
 	expired, err := l.SubscribeEvents(context.Background(), golibvirt.DomainEventIDWatchdog, nil)
 	if err != nil {
@@ -113,6 +114,7 @@ func (d *Driver) subscribeWatchdogs(l *golibvirt.Libvirt) error {
 	return nil
 }
 
+// recordWatchdogExpiry notes the time and tells the subscribers, if domain is libvirt's name for one of Mica's guests.
 func (d *Driver) watchdogExpired(domain string) {
 	instance, ours := strings.CutPrefix(domain, d.opt.Prefix+"-")
 	if !ours {
@@ -127,7 +129,8 @@ func (d *Driver) watchdogExpired(domain string) {
 	d.report(instance, "watchdog")
 }
 
-// handleEvent forwards a libvirt event to the subscribers if the domain is Mica's, and counts reboots.
+// handleEvent forwards a libvirt event, described by what, to the subscribers if domain names one of Mica's guests. If
+// reboot is set, it also counts a reboot.
 func (d *Driver) handleEvent(domain, what string, reboot bool) {
 	instance, ours := strings.CutPrefix(domain, d.opt.Prefix+"-")
 	if !ours {
@@ -142,7 +145,8 @@ func (d *Driver) handleEvent(domain, what string, reboot bool) {
 	d.report(instance, what)
 }
 
-// expectReboot makes the guest's next reset count as a new reboot, even if it closely follows the previous reset.
+// expectReboot makes the guest's next reset count as a new reboot. Resets in quick succession normally count as one,
+// because the BIOS causes several for each reboot.
 func (d *Driver) expectReboot(instance string) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -151,6 +155,7 @@ func (d *Driver) expectReboot(instance string) {
 	}
 }
 
+// forgetEvents discards the reboots and shutdowns that were recorded for an instance.
 func (d *Driver) forgetReboots(instance string) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -158,7 +163,7 @@ func (d *Driver) forgetReboots(instance string) {
 	delete(d.shutdowns, instance)
 }
 
-// lifecycleEventName returns the name of a virDomainEventType, for the log.
+// lifecycleEventName returns the name of one of libvirt's lifecycle events (virDomainEventType), for the log.
 func lifecycleEventName(event int32) string {
 	words := []string{"defined", "undefined", "started", "suspended", "resumed", "stopped", "shutdown", "pmsuspended", "crashed"}
 	if event < 0 || int(event) >= len(words) {

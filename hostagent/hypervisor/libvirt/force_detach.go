@@ -30,9 +30,9 @@ func forceDetach(have libvirtxml.DomainDisk) (plugCall, error) {
 			return q.replaceNode(alias, node, blank)
 		}
 
-		// QEMU can only replace a node with another node in the same thread, and new nodes are in the main loop. A disk
-		// moves between its I/O thread and the main loop whenever the guest resets the device. While the guest is
-		// paused, all disks are in the main loop.
+		// This disk has an I/O thread. QEMU can only replace a node with another node in the same thread, and creates
+		// new nodes in its main thread. The disk moves between the two threads whenever the guest resets the device. So
+		// pause the guest, which keeps all disks in the main thread.
 		return whilePaused(l, dom, func() error { return q.replaceNode(alias, node, blank) })
 	}, nil
 }
@@ -53,8 +53,9 @@ func whilePaused(l *golibvirt.Libvirt, dom golibvirt.Domain, do func() error) er
 	return errors.Join(do(), l.DomainResume(dom))
 }
 
-// replaceNode connects a disk to a new node named blank, which fails all requests, and closes the old node. The new
-// node is QEMU's error injector, blkdebug, on top of an empty null-co node. Error number 5 is EIO.
+// replaceNode connects the disk whose device ID is alias to a new block node that fails all requests, and closes its
+// old node. blank is the name for the new node, which is QEMU's error injector, blkdebug, on top of a null-co node,
+// which stores nothing. Error number 5 is EIO.
 func (q qmp) replaceNode(alias, node, blank string) error {
 	type step struct {
 		command string
@@ -75,7 +76,7 @@ func (q qmp) replaceNode(alias, node, blank string) error {
 	}
 
 	for _, s := range steps {
-		// An earlier attempt added the node.
+		// "Duplicate nodes" is harmless: it means that an earlier attempt has already added the node.
 		if err := q.execute(s.command, s.args, nil); err != nil && !strings.Contains(err.Error(), "Duplicate nodes") {
 			return err
 		}
@@ -86,7 +87,7 @@ func (q qmp) replaceNode(alias, node, blank string) error {
 // qmp sends commands to a guest's QEMU in QMP, QEMU's JSON control protocol. libvirt forwards them.
 type qmp struct {
 	l   *golibvirt.Libvirt
-	dom golibvirt.Domain
+	dom golibvirt.Domain // libvirt's handle of the guest
 }
 
 // execute runs a QMP command, and decodes its result into out unless out is nil.

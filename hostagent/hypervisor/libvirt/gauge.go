@@ -15,11 +15,11 @@ import (
 
 var _ hypervisor.LoadGauge = (*Driver)(nil)
 
-// tick is the unit of the times in /proc/stat and /proc/PID/stat: USER_HZ is 100 on x86-64 and arm64.
+// clockTick is the unit of the times in /proc/stat and /proc/PID/stat: USER_HZ is 100 on x86-64 and arm64.
 const tick = 10 * time.Millisecond
 
-// ReadLoad implements hypervisor.LoadGauge. It reads /proc and libvirt's PID files, so a busy libvirtd or QEMU cannot
-// delay it.
+// ReadLoad implements hypervisor.LoadGauge: it returns the CPU and memory use of the host and of each guest. It reads
+// /proc and libvirt's PID files, so a busy libvirtd or QEMU cannot delay it.
 func (d *Driver) ReadLoad() (hypervisor.LoadCounters, error) {
 	root := os.DirFS("/")
 	load, err := readLoad(root, d.opt.Prefix)
@@ -29,6 +29,8 @@ func (d *Driver) ReadLoad() (hypervisor.LoadCounters, error) {
 	return sharedLoad(root, load, d.opt.Topology)
 }
 
+// readLoad reads the counters of the whole host, and of the guests whose libvirt names begin with prefix. root is the
+// host's root directory.
 func readLoad(root fs.FS, prefix string) (hypervisor.LoadCounters, error) {
 	stat, statErr := fs.ReadFile(root, "proc/stat")
 	memory, memoryErr := fs.ReadFile(root, "proc/meminfo")
@@ -36,7 +38,8 @@ func readLoad(root fs.FS, prefix string) (hypervisor.LoadCounters, error) {
 		return hypervisor.LoadCounters{}, err
 	}
 
-	// The first line has the ticks of user, nice, system, idle, iowait, irq, softirq and steal. User and nice include guests.
+	// The first line's columns are user, nice, system, idle, iowait, irq, softirq and steal time. User and nice time
+	// include the time spent running guests.
 	t := fieldsAfter(string(stat), "cpu ")
 	out := hypervisor.LoadCounters{
 		CPUs: strings.Count(string(stat), "\ncpu"), Busy: tick * time.Duration(sumOf(t, 0, 1, 2, 5, 6, 7)), Idle: tick * time.Duration(sumOf(t, 3, 4)),
@@ -65,14 +68,16 @@ func reclaimableARC(root fs.FS) int64 {
 	return max(0, sumOf(fieldsAfter(string(stats), "size "), 1)-sumOf(fieldsAfter(string(stats), "c_min "), 1)) >> 10
 }
 
-// readProcess reads the counters of the process whose directory is dir.
+// readProcess reads the CPU and memory use of the process whose directory is dir, such as proc/123. ok is false if the
+// process has exited.
 func readProcess(root fs.FS, dir string) (out hypervisor.GuestCounters, ok bool) {
 	stat, err := fs.ReadFile(root, dir+"/stat")
 	if err != nil {
 		return out, false
 	}
 
-	// The command, in parentheses, can contain spaces. After it, utime, stime and rss have the indexes 11, 12 and 21.
+	// Skip the command name, which is in parentheses and can contain spaces. After it, the fields 11 and 12 are the
+	// user and system time, and field 21 is the number of resident pages.
 	fields := strings.Fields(string(stat[strings.LastIndexByte(string(stat), ')')+1:]))
 	out.Busy = tick * time.Duration(sumOf(fields, 11, 12))
 	out.ResidentKiB = sumOf(fields, 21) * int64(os.Getpagesize()) >> 10
@@ -95,7 +100,7 @@ func fieldsAfter(text, prefix string) []string {
 	return nil
 }
 
-// sumOf adds the fields at some indexes. A field that is missing or is not a number counts as 0.
+// sumOf adds the fields at the given indexes. A field that is missing or is not a number counts as 0.
 func sumOf(fields []string, indexes ...int) (sum int64) {
 	for _, i := range indexes {
 		if i < len(fields) {

@@ -13,8 +13,8 @@ import (
 	"libvirt.org/go/libvirtxml"
 )
 
-// agentTimeout is how long qemu-guest-agent may take to answer. That daemon runs inside the guest and cannot be trusted
-// to answer, and by default libvirt waits forever.
+// agentTimeout is how long qemu-guest-agent, "the agent" in this file, may take to answer. That daemon runs inside the
+// guest and cannot be trusted to answer, and by default libvirt waits forever.
 const agentTimeout = 20 * time.Second
 
 // addGuestAgentChannel adds the virtio serial port on which qemu-guest-agent listens in the guest. The agent finds the
@@ -49,8 +49,8 @@ func (d *Driver) hasAgent(ctx context.Context, instance string, dom golibvirt.Do
 	})
 }
 
-// frozenMarker returns the path of a directory that exists while a guest's file systems may be frozen. If this process
-// dies, its successor finds the marker and thaws them.
+// frozenMarker returns the path of an empty directory whose existence means that a guest's file systems may be frozen.
+// If Mica's process dies, the next one finds the directory and thaws the file systems.
 func frozenMarker(dom golibvirt.Domain) string { return socketDir + "/frozen." + dom.Name }
 
 // freeze has a guest's agent flush its file systems and block writes until thaw is called, so that a snapshot is
@@ -78,7 +78,8 @@ func (d *Driver) freeze(ctx context.Context, instance string, dom golibvirt.Doma
 	return func() { d.thaw(ctx, instance, dom) }
 }
 
-// thaw lets a guest write again. The caller has put the instance into d.freezing.
+// thaw lets a guest write to its file systems again. The caller must have added the instance to d.freezing, which keeps
+// other freezes and thaws out; thaw removes it.
 func (d *Driver) thaw(ctx context.Context, instance string, dom golibvirt.Domain) {
 	defer d.freezing.Delete(instance)
 	err := d.callGuestAgent(context.WithoutCancel(ctx), instance, dom, func(l *golibvirt.Libvirt) error {
@@ -92,8 +93,8 @@ func (d *Driver) thaw(ctx context.Context, instance string, dom golibvirt.Domain
 	_ = os.Remove(frozenMarker(dom))
 }
 
-// thawIfLeftFrozen thaws a guest that was left frozen because Mica's process died, or because the guest's agent
-// answered too late.
+// thawIfLeftFrozen thaws, in the background, a guest that was left frozen because Mica's process died, or because the
+// guest's agent answered too late.
 func (d *Driver) thawIfLeftFrozen(ctx context.Context, dom golibvirt.Domain, g hypervisor.Guest) {
 	if _, err := os.Lstat(frozenMarker(dom)); err != nil {
 		return
@@ -105,7 +106,8 @@ func (d *Driver) thawIfLeftFrozen(ctx context.Context, dom golibvirt.Domain, g h
 	}
 }
 
-// SetClock implements hypervisor.MemorySaver.
+// SetClock implements hypervisor.MemorySaver. It has the agent set the guest's clock to the host's time, because the
+// clock is behind after the guest's memory was saved and restored.
 func (d *Driver) SetClock(ctx context.Context, instance string, epoch int64) error {
 	dom, _, err := d.activeDevices(ctx, instance, epoch)
 	if err == nil {

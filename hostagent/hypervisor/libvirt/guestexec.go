@@ -13,7 +13,8 @@ import (
 )
 
 const (
-	// execLimit is how long the guest agent may take to answer one request. Requests only start or check a process.
+	// execTimeout is how long qemu-guest-agent, a daemon inside the guest, may take to answer one request. It can be
+	// short, because a request only starts or polls a command, and does not wait for its end.
 	execLimit = 10 * time.Second
 	// maxExecCalls limits how many of libvirtd's few worker threads may wait for guest agents.
 	maxExecCalls = 4
@@ -22,11 +23,11 @@ const (
 // execLimiter allows one guest agent call at a time for each guest, and maxExecCalls in total.
 type execLimiter struct {
 	mu       sync.Mutex
-	guests   map[string]bool
-	released chan struct{} // closed when a call ends
+	guests   map[string]bool // the instances that have a call in progress
+	released chan struct{}   // closed when a call ends
 }
 
-// acquire waits until the guest may make a call.
+// acquire waits until a call to the instance's guest agent is allowed. The caller must call release after the call.
 func (e *execLimiter) acquire(ctx context.Context, instance string) error {
 	for {
 		e.mu.Lock()
@@ -56,7 +57,8 @@ func (e *execLimiter) release(instance string) {
 	e.released = make(chan struct{})
 }
 
-// GuestAgent implements hypervisor.GuestAgentProvider.
+// GuestAgent implements hypervisor.GuestAgentProvider. It returns a function that sends a request to the guest's
+// qemu-guest-agent, and returns the answer.
 func (d *Driver) GuestAgent(ctx context.Context, instance string, epoch int64) (guestexec.Agent, error) {
 	dom, devices, err := d.activeDevices(ctx, instance, epoch)
 	switch {
@@ -79,7 +81,8 @@ func (d *Driver) GuestAgent(ctx context.Context, instance string, epoch int64) (
 		}
 
 		var answer golibvirt.OptString
-		// The call ignores cancellation, because callQEMU would then treat the guest's QEMU as stuck.
+		// Ignore cancellation. callQEMU would take an abandoned call for a sign of a stuck QEMU, and refuse the guest's
+		// other calls.
 		err := d.callQEMU(context.WithoutCancel(ctx), instance, 2*agentTimeout, false, func(l *golibvirt.Libvirt) (err error) {
 			answer, err = l.QEMUDomainAgentCommand(dom, request, int32(execLimit.Seconds()), 0)
 			return err

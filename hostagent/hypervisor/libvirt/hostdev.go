@@ -54,11 +54,13 @@ func wholeDisk(dev hypervisor.HostDevice, name string) libvirtxml.DomainDisk {
 	return disk
 }
 
-// usbAlias returns the prefix of a USB device's alias, its name in the domain. USBAddress.Connection follows the
-// prefix. libvirt accepts a user-defined alias only if it starts with "ua-".
+// usbAliasPrefix returns how the alias of a USB device begins. The alias is the device's name in the guest's
+// definition, and ends with USBAddress.Connection, a number that changes whenever the device is reconnected. libvirt
+// accepts a user-defined alias only if it starts with "ua-".
 func usbAlias(id string) string { return fmt.Sprintf("ua-usb-%.8x-", sha256.Sum256([]byte(id))) }
 
-// usbHostdev names the device by its address, because libvirt cannot select a device by its serial number.
+// usbHostdev returns the XML element (hostdev) that passes a USB device through. It selects the device by its bus and
+// device number, because libvirt cannot select one by serial number.
 func usbHostdev(dev hypervisor.HostDevice) libvirtxml.DomainHostdev {
 	return libvirtxml.DomainHostdev{
 		Alias: &libvirtxml.DomainAlias{Name: fmt.Sprint(usbAlias(dev.ID), dev.USB.Connection)},
@@ -68,7 +70,8 @@ func usbHostdev(dev hypervisor.HostDevice) libvirtxml.DomainHostdev {
 	}
 }
 
-// plugUSB connects or disconnects a USB device of a guest that started with it.
+// plugUSB returns the libvirt call that connects or disconnects a USB device that was assigned to the guest at its
+// start. have lists the devices that are passed through now. The call is nil if nothing has to change.
 func plugUSB(have []libvirtxml.DomainHostdev, dev hypervisor.HostDevice, want hypervisor.DeviceState) (plugCall, error) {
 	at := slices.IndexFunc(have, func(h libvirtxml.DomainHostdev) bool {
 		return h.Alias != nil && strings.HasPrefix(h.Alias.Name, usbAlias(dev.ID))
@@ -89,7 +92,7 @@ func plugUSB(have []libvirtxml.DomainHostdev, dev hypervisor.HostDevice, want hy
 	return attach(text), err
 }
 
-// hostdevXML is the part of a hostdev element that readDevices needs.
+// hostdevXML has the alias and the host address from a hostdev element, libvirt's XML for a passed-through device.
 type hostdevXML struct {
 	Alias struct {
 		Name string `xml:"name,attr"`
@@ -100,7 +103,8 @@ type hostdevXML struct {
 	} `xml:"source>address"`
 }
 
-// readUSB sets the address of each USB device that is plugged into the guest.
+// setUSBAddresses fills in the address of each USB device in held, a guest's assigned devices, that is plugged in now.
+// parts are the hostdev elements of the guest's definition.
 func readUSB(parts []hostdevXML, held []hypervisor.AssignedDevice) error {
 	for i := range held {
 		for _, p := range parts {
@@ -128,9 +132,10 @@ func deviceIDs(spec hypervisor.Spec) []string {
 	return ids
 }
 
-// addVFIODevices passes PCI functions and mediated devices (slices of a device such as a GPU) through to the guest.
-// They get the last PCIe root ports, so the guest's other devices keep their addresses and names. With Managed, libvirt
-// binds each function to the vfio-pci driver at the start, and returns it to the host's driver when QEMU exits.
+// addVFIODevices passes PCI functions and mediated devices (slices of a device such as a GPU) through to the guest,
+// with the kernel's VFIO framework. Each needs a PCIe root port, a virtual socket for one card. They get the last root
+// ports, so the guest's other devices keep their addresses and names. With Managed, libvirt binds each function to the
+// vfio-pci driver at the start, and returns it to the host's driver when QEMU exits.
 func addVFIODevices(d *libvirtxml.Domain, spec hypervisor.Spec) error {
 	if !slices.ContainsFunc(spec.HostDevices, hypervisor.HostDevice.VFIO) {
 		return nil
@@ -143,7 +148,8 @@ func addVFIODevices(d *libvirtxml.Domain, spec hypervisor.Spec) error {
 		}
 	}
 
-	// Each slot of the host becomes slot 0 behind its own root port. A port's index is also the number of its bus.
+	// The functions of each PCI slot of the host appear in the guest in slot 0 of a bus behind a new root port. A root
+	// port's index is also the number of that bus.
 	last := max(have, usedRootPorts(d.Devices))
 	for _, dev := range spec.HostDevices {
 		slots, err := vfioSlots(dev)
@@ -172,8 +178,8 @@ func addVFIODevices(d *libvirtxml.Domain, spec hypervisor.Spec) error {
 	return nil
 }
 
-// vfioSlots groups a device's PCI functions by their slot on the host. The functions of a card must stay together,
-// because the drivers of a GPU and of its audio function expect that.
+// vfioSlots returns the hostdev elements of a device's PCI functions, grouped by their slot on the host. A card's
+// functions, such as a GPU and its audio output, must stay in one slot, because their drivers expect that.
 func vfioSlots(dev hypervisor.HostDevice) (slots [][]libvirtxml.DomainHostdev, err error) {
 	if dev.MDev != "" {
 		return [][]libvirtxml.DomainHostdev{{{SubsysMDev: &libvirtxml.DomainHostdevSubsysMDev{
@@ -204,14 +210,16 @@ func vfioSlots(dev hypervisor.HostDevice) (slots [][]libvirtxml.DomainHostdev, e
 // regions of PCI devices.
 const ovmfWindowMiB = 32 << 10
 
-// namedModelAddressBits is the width of physical addresses in a guest with a named CPU model.
+// namedModelAddressBits is the width of physical addresses in a guest that has a named CPU model, such as EPYC, instead
+// of the host's processor.
 const namedModelAddressBits = 40
 
-// sizeAddressSpace makes room for the memory regions of large GPUs, and keeps all regions at addresses that the IOMMU
-// can translate.
+// sizeAddressSpace makes room in the guest's physical address space for the memory regions of large GPUs. It also keeps
+// all regions at addresses that the host's IOMMU, which maps a device's memory accesses, can translate.
 //
-// A region is aligned to its size, so the firmware's address window must be at least twice as large as the regions.
-// Only OVMF on x86-64 must be told; SeaBIOS and arm64's firmware size the window themselves.
+// The firmware places the regions in one address range, its window. A region is aligned to its size, so the window must
+// be at least twice as large as the regions. Only OVMF on x86-64 must be told the size; SeaBIOS and arm64's firmware
+// compute it.
 //
 // Firmware puts the window near the top of the processor's address range. Many Intel IOMMUs translate fewer address
 // bits than their processors have, and VFIO would then fail to map the regions.
@@ -238,8 +246,8 @@ func sizeAddressSpace(d *libvirtxml.Domain, spec hypervisor.Spec) {
 		return
 	}
 
-	// host-phys-bits gives the guest the host's address width, which a named CPU model does not have by default. The
-	// limit below has no effect without it.
+	// host-phys-bits gives the guest the host's address width, which a named CPU model does not have by default.
+	// host-phys-bits-limit, below, caps that width, and has no effect without host-phys-bits.
 	if large || (len(widths) > 0 && slices.Min(widths) < namedModelAddressBits) {
 		addQEMUArgs(d, "-global", "x86_64-cpu.host-phys-bits=on")
 	}

@@ -19,7 +19,8 @@ const (
 	CortexA76 = 0x414fd0b0
 )
 
-// Add adds cores to the file system at root. A capacity of 0 leaves out the file cpu_capacity.
+// Add writes the sysfs files of the cores numbered cpus below root. midr is their model, and capacity their relative
+// speed, up to 1024. A capacity of 0 leaves out the file cpu_capacity.
 func Add(t testing.TB, root string, midr uint32, capacity int, cpus ...int) {
 	t.Helper()
 	for _, cpu := range cpus {
