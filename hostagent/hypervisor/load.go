@@ -3,8 +3,8 @@ package hypervisor
 import "context"
 
 // DiskLoader is a hypervisor whose guests can use a disk while its data is still being loaded. QEMU reads the missing
-// blocks from an NBD (Network Block Device) server, which is the disk's Backing. If the server does not respond, the
-// guest is paused and reported as Stalled until it is resumed.
+// blocks from an NBD (Network Block Device) server, which Disk.Backing names. If the server does not respond, the guest
+// is paused and reported as Stalled until it is resumed.
 type DiskLoader interface {
 	// DiskSocket returns the path at which the NBD server must listen for the instance's guest, and prepares the
 	// socket's directory.

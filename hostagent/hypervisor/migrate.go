@@ -3,7 +3,7 @@ package hypervisor
 import "context"
 
 // Migrator is a hypervisor that can move running guests between hosts (live migration). Each host talks only to its
-// local hypervisor. The messages between the hosts go through a Receiver.
+// local hypervisor. The messages between the hosts go through a Receiver. An epoch is the number of an instance's boot.
 //
 // The two copies of a guest never run at the same time. The source pauses its guest for the last part of the transfer.
 // The destination's guest stays paused until that host resumes it.
@@ -17,17 +17,18 @@ type Migrator interface {
 	Receive(ctx context.Context, spec Spec, route Route, offer Offer) (IncomingGuest, error)
 }
 
-// ChangeSender is a Migrator that can send only the blocks that changed since the destination's copy of a disk. See
-// Answer.Bitmaps.
+// ChangeSender is a Migrator that can send only a disk's changed blocks, if the destination has an older copy of the
+// disk. The destination lists such disks in Answer.Bitmaps.
 type ChangeSender interface {
 	// SendsChanges reports whether the installed QEMU is recent enough to send only the changes.
 	SendsChanges(ctx context.Context) bool
-	// EndSending removes what a failed or interrupted Send has left in a guest. Until then, the guest's disks may refuse other
-	// operations. It is not an error if nothing is left, or if the guest has ended.
+	// EndSending removes the disk copy jobs that a failed or interrupted Send has left in a guest's QEMU. Until then,
+	// the guest's disks may refuse other operations. It is not an error if nothing is left, or if the guest has ended.
 	EndSending(ctx context.Context, instance string, epoch int64) error
 }
 
-// SocketMigrator is a Migrator that transfers data through Unix sockets, whose paths it must choose.
+// SocketMigrator is a Migrator that transfers data through Unix sockets. It chooses their paths, because the host's
+// security policy restricts which paths QEMU may use.
 type SocketMigrator interface {
 	// MigrationSocket returns the socket path for one data stream of a migration. epoch is the guest's epoch on this
 	// host.
@@ -41,11 +42,10 @@ type Route struct {
 	Disks  string // path of the socket for its disks; empty if the hosts share the disks' storage
 }
 
-// Offer is the source's description of a guest, and the first message of a migration. Cookie is libvirt's data for the
-// other host's libvirt.
+// Offer is the source's description of a guest, and the first message of a migration.
 type Offer struct {
-	Definition string `json:"definition"`
-	Cookie     []byte `json:"cookie"`
+	Definition string `json:"definition"` // the guest's definition on the source, such as libvirt's XML
+	Cookie     []byte `json:"cookie"`     // opaque data for the destination's libvirt
 	// CPU describes the processor that the guest sees, so that the destination can check its compatibility. Older
 	// releases omit it.
 	CPU string `json:"cpu,omitempty"`
@@ -54,10 +54,10 @@ type Offer struct {
 // Answer is the destination's reply to an Offer.
 type Answer struct {
 	Definition string `json:"definition"` // the guest's definition on the destination
-	Cookie     []byte `json:"cookie"`
+	Cookie     []byte `json:"cookie"`     // opaque data for the source's libvirt
 	// Bitmaps lists, by serial number, the disks of which the destination has an older copy. Each value names the dirty
-	// bitmap that marks the blocks changed since that copy. If the name is empty or the bitmap is unusable, the whole
-	// disk is sent, including its backing file.
+	// bitmap in which the source's QEMU has marked the blocks changed since that copy. If the name is empty or the
+	// bitmap is unusable, the whole disk is sent, including the image that it is based on.
 	Bitmaps map[string]string `json:"-"`
 }
 
@@ -65,8 +65,8 @@ type Answer struct {
 type Receiver interface {
 	// Prepare sends the offer to the destination, and returns its answer.
 	Prepare(ctx context.Context, o Offer) (Answer, error)
-	// Finish tells the destination that the transfer is complete or cancelled. If a complete transfer returns nil, the
-	// destination has the whole guest, paused.
+	// Finish tells the destination that the transfer is complete or cancelled, and passes on libvirt's opaque cookie.
+	// If cancelled is false and Finish returns nil, the destination has the whole guest, paused.
 	Finish(ctx context.Context, cookie []byte, cancelled bool) error
 }
 

@@ -11,10 +11,10 @@ type MemorySaver interface {
 	// saved memory is valid only as long as nothing writes to the disks.
 	Save(ctx context.Context, instance string, epoch int64, to io.Writer) error
 
-	// Restore is like Start, but the guest continues from saved memory. That memory may come from another instance, if
-	// the root disk is a copy of that instance's. Restore hot-plugs the devices of spec that the saved guest lacked,
-	// and fails if spec lacks a device of the saved guest. An error may leave a paused guest, which the caller must
-	// destroy.
+	// Restore starts a guest that continues from saved memory instead of booting. That memory may come from another
+	// instance, if the root disk is a copy of that instance's root disk. Restore hot-plugs the devices of spec that the
+	// saved guest lacked, and fails if spec lacks a device of the saved guest. An error may leave a paused guest, which
+	// the caller must destroy.
 	Restore(ctx context.Context, spec Spec, from io.Reader) error
 
 	// SetClock sets the clock of a restored, running guest to the current time. It fails if the guest has no

@@ -20,8 +20,8 @@ type Usage struct {
 	// MemoryKiB is the total memory that the guest reports. UsableKiB is the part that it could use without swapping,
 	// including its page cache. Both are zero if the guest has no virtio balloon driver, which reports them.
 	MemoryKiB, UsableKiB uint64
-	Disks                map[string]DiskUsage // by serial
+	Disks                map[string]DiskUsage // by the disk's serial number
 }
 
-// DiskUsage counts a disk's requests.
+// DiskUsage counts a disk's read and write requests, and the bytes that they transferred.
 type DiskUsage struct{ Reads, ReadBytes, Writes, WriteBytes uint64 }

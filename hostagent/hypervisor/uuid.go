@@ -18,8 +18,8 @@ func UUID(instance string) string {
 	return h[:8] + "-" + h[8:12] + "-" + h[12:16] + "-" + h[16:20] + "-" + h[20:]
 }
 
-// PlainUUID is like UUID, for a guest that must not look like an EC2 instance. cloud-init also checks the first field
-// with its bytes reversed, so PlainUUID replaces both ends of that field.
+// PlainUUID is like UUID, for a guest that must not look like an EC2 instance. cloud-init also looks for "ec2" with the
+// UUID's first four bytes reversed, so PlainUUID replaces both the first and the fourth byte.
 func PlainUUID(instance string) string {
 	u := UUID(instance)
 	return "a0" + u[2:6] + "0a" + u[8:]

@@ -13,12 +13,12 @@ import (
 )
 
 // minIOThreadQEMU is the first major version of QEMU on which disks get I/O threads, which take disk requests off
-// QEMU's main loop. Debian 12's QEMU 7.2 aborts in nbd_blockdev_client_closed when a client disconnects from the NBD
-// export of such a disk, and every snapshot does that.
+// QEMU's main loop. Every snapshot reads the disk through QEMU's NBD (Network Block Device) server. If the disk has an
+// I/O thread, Debian 12's QEMU 7.2 aborts in nbd_blockdev_client_closed when that reader disconnects.
 const minIOThreadQEMU = 9
 
-// withHostSettings returns spec with the host's settings added, and with the I/O threads idle if QEMU is too old for
-// them.
+// withHostSettings returns spec with the host's settings added. If QEMU is too old to use I/O threads safely, the
+// result assigns no disks to them.
 func (d *Driver) withHostSettings(ctx context.Context, spec hypervisor.Spec) hypervisor.Spec {
 	spec.Host = d.opt.Host
 	if spec.IOThreads > 0 {
@@ -51,7 +51,7 @@ func (d *Driver) qemuMajor(ctx context.Context) (int, error) {
 	if err != nil {
 		return 0, err
 	}
-	return int(version / 1_000_000), nil
+	return int(version / 1_000_000), nil // libvirt encodes major*1,000,000 + minor*1,000 + patch
 }
 
 // nextIOThread returns the I/O thread of a domain that serves the fewest disks, or nil if the domain has no I/O threads.

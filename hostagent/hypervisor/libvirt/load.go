@@ -17,7 +17,9 @@ import (
 
 var _ hypervisor.DiskLoader = (*Driver)(nil)
 
-// diskSocket returns a socket path that AppArmor lets only this guest's QEMU use. See socketDir.
+// diskSocket returns the path of the socket from which a guest's QEMU reads a volume's data. The name imitates
+// libvirt's migration tunnels, because libvirt's AppArmor policy lets a QEMU use such sockets if they end in its
+// domain's name.
 func (d *Driver) diskSocket(instance, volume string) string {
 	return fmt.Sprintf("%s/%s.tunnelmigrate.dest.%s", socketDir, volume, DomainName(d.opt.Prefix, instance))
 }
@@ -35,8 +37,9 @@ func (d *Driver) DiskSocket(ctx context.Context, instance, volume string) (strin
 	return d.diskSocket(instance, volume), os.Chown(socketDir, uid, gid)
 }
 
-// Load implements hypervisor.DiskLoader with a block pull, a QEMU job that copies the data of a disk's backing chain
-// into its top file. When the pull completes, libvirt removes the NBD server from the running guest's definition.
+// Load implements hypervisor.DiskLoader. It copies a disk's missing blocks from an NBD (Network Block Device) server
+// into the disk's file, using a QEMU job called a block pull. It starts the job if necessary, and returns the progress.
+// When the job completes, libvirt removes the server from the running guest's definition.
 func (d *Driver) Load(ctx context.Context, instance string, epoch int64, serial string) (percent int, whole bool, err error) {
 	fail := func(err error) (int, bool, error) {
 		return 0, false, fmt.Errorf("load %s of %s/%d: %w", serial, instance, epoch, err)
@@ -82,7 +85,8 @@ func (d *Driver) Load(ctx context.Context, instance string, epoch int64, serial 
 func isDiskBusy(err error) bool { return strings.Contains(err.Error(), "already in active block job") }
 
 // flush has QEMU write a disk's cached qcow2 metadata to its file. Without that, a power failure would lose the loaded
-// data. libvirt has no call for it, so flush uses the qemu-io command of QEMU's human monitor.
+// data. libvirt has no call for it, so flush uses the qemu-io command of QEMU's "human monitor", its text console for
+// administrators.
 func (d *Driver) flush(ctx context.Context, instance string, dom golibvirt.Domain, disk libvirtxml.DomainDisk) error {
 	if disk.Alias == nil {
 		return errors.New("the disk has no name in QEMU")

@@ -15,7 +15,8 @@ import (
 
 var _ hypervisor.MachineTypeLister = (*Driver)(nil)
 
-// Machines implements hypervisor.MachineTypeLister.
+// Machines implements hypervisor.MachineTypeLister. A machine type, such as "pc-q35-9.2", is a fixed version of the
+// mainboard that QEMU emulates.
 func (d *Driver) Machines(ctx context.Context, a hypervisor.Accel) ([]string, error) {
 	if d.opt.Host.Emulator != "" { // libvirt's capabilities describe only its default QEMU
 		help, err := exec.CommandContext(ctx, d.opt.Host.Emulator, "-machine", "help").Output()
@@ -36,8 +37,9 @@ func (d *Driver) Machines(ctx context.Context, a hypervisor.Accel) ([]string, er
 	return machinesOf(text, virtType(a), d.opt.Host.Arch)
 }
 
-// machinesOf reads the versions of an architecture's machine type from libvirt's capabilities. It leaves out the aliases
-// "q35" and "virt", which mean a different version on each host.
+// machinesOf returns the machine types for arch and virtType ("kvm", or "qemu" for emulation) from libvirt's
+// capabilities, an XML description of the host. It leaves out the aliases "q35" and "virt", which mean a different
+// version on each host.
 func machinesOf(capabilities, virtType string, arch cpuarch.Arch) ([]string, error) {
 	var caps libvirtxml.Caps
 	if err := caps.Unmarshal(capabilities); err != nil {
@@ -51,7 +53,7 @@ func machinesOf(capabilities, virtType string, arch cpuarch.Arch) ([]string, err
 		}
 		all := g.Arch.Machines
 		for _, d := range g.Arch.Domains {
-			if d.Type == virtType && len(d.Machines) > 0 { // a domain type can override the architecture's list
+			if d.Type == virtType && len(d.Machines) > 0 { // libvirt can have a separate list for this virtType
 				all = d.Machines
 			}
 		}

@@ -13,8 +13,8 @@ import (
 )
 
 // setMemorySharing excludes a guest's memory from the kernel's merging of identical pages (KSM), unless the host allows
-// merging. A write to a merged page is slower, so a guest could find out what another guest has in memory. The guest
-// cannot see the setting, so it may change in a migration.
+// merging. A write to a merged page is slower, so by timing its writes a guest could find out what another guest has in
+// memory. The setting is not part of the virtual hardware, so it may change in a migration.
 func setMemorySharing(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	if !spec.Host.MemorySharing {
 		d.MemoryBacking = cmp.Or(d.MemoryBacking, &libvirtxml.DomainMemoryBacking{})
@@ -27,6 +27,8 @@ var _ hypervisor.MemoryGauge = (*Driver)(nil)
 // ReadMemory implements hypervisor.MemoryGauge.
 func (d *Driver) ReadMemory() hypervisor.Memory { return readMemory(os.DirFS("/"), d.opt.Prefix) }
 
+// readMemory reads the memory use of the host and of the guests' QEMU processes from /proc and /run below root. prefix
+// begins the names of Mica's domains.
 func readMemory(root fs.FS, prefix string) (m hypervisor.Memory) {
 	read := func(file string) string {
 		text, _ := fs.ReadFile(root, file) // the kernel may lack pressure statistics or KSM, and a guest may have just ended

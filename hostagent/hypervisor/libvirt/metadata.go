@@ -7,25 +7,26 @@ import (
 	"strings"
 )
 
-// metadataNamespace is the XML namespace of Mica's element in a domain's metadata. That element marks the domain as
-// Mica's, and stores its epoch (the boot number).
+// metadataNamespace is the XML namespace of Mica's element in the metadata of a domain (libvirt's term for a virtual
+// machine). That element marks the domain as Mica's.
 const metadataNamespace = "https://github.com/micacloud/mica/xmlns/boot/1"
 
 // bootElement is Mica's metadata in a domain: <mica:boot xmlns:mica=... instance="i-..." epoch="1"/>.
 type bootElement struct {
 	XMLName  xml.Name `xml:"boot"`
 	Instance string   `xml:"instance,attr"`
-	Epoch    int64    `xml:"epoch,attr"`
-	TPM      string   `xml:"tpm,attr"` // the file that stores the TPM's state, if the guest has a TPM
-	// Devices has the IDs of the guest's host devices, separated by spaces. A USB device stays listed while it is unplugged.
+	Epoch    int64    `xml:"epoch,attr"` // numbers the instance's boots, from 1
+	TPM      string   `xml:"tpm,attr"`   // the file that stores the TPM's state, if the guest has a TPM
+	// Devices has the IDs of the host's devices that are passed through to the guest, separated by spaces. A USB device
+	// stays listed while it is unplugged.
 	Devices string `xml:"devices,attr"`
 	// HostID and DataDir identify the installation of Mica that started the guest.
 	HostID  string `xml:"host,attr"`
 	DataDir string `xml:"data-dir,attr"`
 }
 
-// metadataXML formats the element by hand, because libvirt requires a namespace prefix and encoding/xml cannot write
-// one.
+// metadataXML returns e as XML. It formats the text by hand, because libvirt requires a namespace prefix and
+// encoding/xml cannot write one.
 func metadataXML(e bootElement) (string, error) {
 	instance, epoch := e.Instance, e.Epoch
 	if epoch <= 0 {
@@ -55,7 +56,7 @@ func metadataXML(e bootElement) (string, error) {
 
 var errNotOurs = errors.New("the domain has no Mica metadata")
 
-// parseMetadata parses the element that libvirt returns.
+// parseMetadata parses the XML of a bootElement. It fails with errNotOurs if the instance or the epoch is missing.
 func parseMetadata(s string) (e bootElement, err error) {
 	if err := xml.Unmarshal([]byte(s), &e); err != nil {
 		return e, fmt.Errorf("metadata %q: %w", s, err)

@@ -19,10 +19,10 @@ var (
 	_ hypervisor.SocketMigrator = (*Driver)(nil)
 )
 
-// socketDir holds the sockets of migrations, backups and loading disks. The AppArmor policy of Debian and Ubuntu lets a
-// guest's QEMU use few sockets. It allows those below /run/libvirt whose names end in ".tunnelmigrate.dest." and the
-// domain's name, as libvirt's migration tunnels do, so Mica's sockets have such names. QEMU's user owns this directory;
-// its parent belongs to root.
+// socketDir holds the Unix sockets through which QEMU transfers memory and disk data. On Debian and Ubuntu, AppArmor
+// denies a guest's QEMU most sockets. It allows those below /run/libvirt whose names end in ".tunnelmigrate.dest." and
+// the domain's name, because libvirt's own migration tunnels have such names. Mica's sockets imitate them. QEMU's user
+// owns this directory; its parent belongs to root.
 const socketDir = "/run/libvirt/qemu/mica"
 
 // MigrationSocket implements hypervisor.SocketMigrator.
@@ -34,15 +34,15 @@ func (d *Driver) MigrationSocket(instance string, epoch int64, stream string) st
 // much earlier through their context.
 const longCallTimeout = 24 * time.Hour
 
-// migrateFlags returns the flags of a migration, which both hosts pass:
+// migrateFlags returns the flags of a migration, which both hosts pass to libvirt:
 //
 //   - Live: the guest keeps running while its memory is copied.
-//   - PersistDest: the domain is persistent on the destination too. It stays defined on the source until Mica forgets it.
+//   - PersistDest: the destination stores the guest's definition, so that libvirt still lists the guest after it ends.
 //   - Paused: the guest arrives paused, so that Mica decides when it runs.
 //   - ChangeProtection: libvirt refuses changes to the domain during the migration.
 //   - AutoConverge: QEMU slows down a guest that changes its memory faster than the network can copy it.
 //   - AbortOnError: an I/O error on a disk cancels the migration.
-//   - NonSharedInc: without shared storage, copy each disk's top file. The destination already has the backing images.
+//   - NonSharedInc: without shared storage, copy each disk's own file, but not the read-only images beneath it.
 func migrateFlags(r hypervisor.Route) golibvirt.DomainMigrateFlags {
 	f := golibvirt.MigrateLive | golibvirt.MigratePersistDest | golibvirt.MigratePaused |
 		golibvirt.MigrateChangeProtection | golibvirt.MigrateAutoConverge | golibvirt.MigrateAbortOnError
@@ -77,11 +77,11 @@ func (d *Driver) openSession(ctx context.Context) (*session, error) {
 
 // outgoingMigration is a migration on its source host.
 type outgoingMigration struct {
-	d      *Driver
-	s      *session
+	d      *Driver  // the driver that sends the guest
+	s      *session // this migration's own connection to libvirtd
 	dom    golibvirt.Domain
 	flags  golibvirt.DomainMigrateFlags
-	cookie []byte // libvirt's data from the Perform phase, for the destination's Finish
+	cookie []byte // libvirt's opaque data about the finished transfer, which the destination's libvirt needs
 
 	instance string
 }
@@ -101,7 +101,7 @@ func (d *Driver) Send(ctx context.Context, instance string, epoch int64, route h
 		return nil, fail(hypervisor.ErrState)
 	}
 
-	// Clean up after an earlier, failed migration.
+	// Remove the jobs that an earlier, failed migration may have left in QEMU.
 	if err := d.EndSending(ctx, instance, epoch); err != nil {
 		return nil, fail(err)
 	}
@@ -126,11 +126,13 @@ func (d *Driver) Send(ctx context.Context, instance string, epoch int64, route h
 	return m, nil
 }
 
-// send runs the phases from Begin to Finish. After a failure, it lets the guest continue on this host.
+// send runs libvirt's phases Begin, Prepare, Perform and Finish. After a failure, it lets the guest continue on this
+// host.
 func (m *outgoingMigration) send(ctx context.Context, route hypervisor.Route, to hypervisor.Receiver) error {
 	var offer hypervisor.Offer
 	err := m.s.callWithTimeout(ctx, m.d.opt.CallLimit, func(l *golibvirt.Libvirt) (err error) {
-		if offer.CPU, err = m.d.guestCPU(l, m.dom); err != nil { // the destination still checks what its QEMU provides
+		// Not fatal: the destination later checks that no CPU feature was lost.
+		if offer.CPU, err = m.d.guestCPU(l, m.dom); err != nil {
 			m.d.opt.Log.Warn("cannot describe a guest's processor to the destination host", "domain", m.dom.Name, "err", err)
 		}
 		offer.Cookie, offer.Definition, err = l.DomainMigrateBegin3Params(m.dom, routeParams(route), uint32(m.flags))
@@ -175,15 +177,16 @@ func (m *outgoingMigration) perform(ctx context.Context, route hypervisor.Route,
 	})
 	defer stop()
 
-	// The call ignores ctx. Cancelling ctx aborts the job above, and the guest's state is unknown until this call has
-	// returned.
+	// Wait for the call even if ctx ends. In that case the function above aborts the transfer, but only the call's
+	// result tells what has happened to the guest.
 	return m.s.callWithTimeout(context.WithoutCancel(ctx), longCallTimeout, func(l *golibvirt.Libvirt) (err error) {
 		m.cookie, err = l.DomainMigratePerform3Params(m.dom, nil, params, answer.Cookie, m.flags)
 		return err
 	})
 }
 
-// confirm ends the guest on this host, or resumes it if the migration was cancelled.
+// confirm runs libvirt's last phase, Confirm. It ends the guest on this host, or resumes it if the migration was
+// cancelled.
 func (m *outgoingMigration) confirm(cancelled bool) error {
 	var flag int32
 	if cancelled {
@@ -203,13 +206,13 @@ func (m *outgoingMigration) Release(context.Context) error {
 
 // incomingMigration is a migration on its destination host.
 type incomingMigration struct {
-	d      *Driver
-	s      *session
-	name   string
-	answer hypervisor.Answer
-	route  hypervisor.Route
+	d      *Driver           // the driver that receives the guest
+	s      *session          // this migration's own connection to libvirtd
+	name   string            // the name of the guest's libvirt domain
+	answer hypervisor.Answer // the reply to the source's offer
+	route  hypervisor.Route  // the sockets on which the guest's data arrives
 
-	hasOlderCopies bool // this host has older copies of disks, and the source sends only the changes: see migrate_changes.go
+	hasOlderCopies bool // this host has older copies of some disks, so the source sends only their changes
 }
 
 // Receive implements hypervisor.Migrator.
@@ -221,6 +224,7 @@ func (d *Driver) Receive(ctx context.Context, spec hypervisor.Spec, route hyperv
 	return m, err
 }
 
+// receive checks that this host can run the offered guest, and starts a QEMU that waits for the guest's data.
 func (d *Driver) receive(ctx context.Context, spec hypervisor.Spec, route hypervisor.Route, offer hypervisor.Offer) (hypervisor.IncomingGuest, error) {
 	fail := func(err error) error { return fmt.Errorf("receive %s/%d: %w", spec.Instance, spec.Epoch, err) }
 
@@ -300,7 +304,8 @@ func (m *incomingMigration) Finish(ctx context.Context, cookie []byte, cancelled
 			return err
 		}
 
-		// libvirt stops the NBD server only if the source's libvirt has used it.
+		// QEMU has received the disks through its NBD (Network Block Device) server. libvirt stops that server only if
+		// libvirt itself has sent the disks, but here Mica has sent them.
 		return qmp{l, dom}.stopNBDServer()
 	})
 	if cancelled {

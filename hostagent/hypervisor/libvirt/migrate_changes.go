@@ -17,28 +17,30 @@ import (
 	"github.com/micacloud/mica/internal/base/failpoint"
 )
 
-// libvirt can only mirror a disk's whole file. If the destination has an older copy of a disk, the driver therefore writes the
-// changes to the destination's NBD (Network Block Device) exports itself, and has libvirt migrate the guest as if the storage
-// were shared:
+// In a live migration, libvirt can only copy a disk's whole file. If the destination has an older copy of a disk, the
+// driver therefore sends the changes itself, to the disks that the destination's QEMU exports over NBD (Network Block
+// Device). libvirt then migrates the guest as if the storage were shared:
 //
-//  1. A mirror job repeats each new write of the guest on the destination, and copies nothing else.
-//  2. The driver copies the clusters that a dirty bitmap marks. See mirrorLink for how both are kept in order.
+//  1. A QEMU mirror job repeats each new write of the guest on the destination, and copies nothing else.
+//  2. The driver copies the blocks that changed earlier. A dirty bitmap, QEMU's record of writes, lists them.
 //  3. libvirt sends the memory and pauses the guest.
-//  4. The jobs end. The destination gets the guest only if none has failed.
+//  4. The jobs end. The destination gets the guest only if no job has failed.
 //
-// The guest writes to its own files throughout, so an interruption at any step loses nothing.
+// mirrorLink keeps step 2 from overwriting newer data from step 1. The guest writes to its files on the source
+// throughout, so an interruption at any step loses nothing.
 
 var _ hypervisor.ChangeSender = (*Driver)(nil)
 
-// mirrorPrefix begins the names of all jobs, block nodes, exports and bitmaps that such a migration creates in QEMU.
+// mirrorPrefix begins the names of all jobs, block nodes (QEMU's objects for open disks), exports and bitmaps that this
+// file creates in QEMU.
 const mirrorPrefix = "mica-move-"
 
-// minActiveMirrorQEMU is the first QEMU version (7.2) whose mirror jobs can safely start in write-blocking mode while
-// the guest writes.
+// minActiveMirrorQEMU is the first QEMU version (7.2) that can safely start an active mirror while the guest writes.
+// With an active mirror, each write waits until the destination has it too.
 const minActiveMirrorQEMU = 7_002_000
 
-// mirrorSocket returns the socket to which QEMU's mirror jobs connect. Its file is also a marker: it exists as long as
-// QEMU may have jobs or nodes to clean up.
+// mirrorSocket returns the socket to which QEMU's mirror jobs connect. The socket's file exists as long as QEMU may
+// have mirror jobs or block nodes to clean up, so EndSending checks for it.
 func (d *Driver) mirrorSocket(instance string) string {
 	return d.MigrationSocket(instance, 0, "mirror")
 }
@@ -58,22 +60,25 @@ func (d *Driver) SendsChanges(ctx context.Context) bool {
 	return err == nil && version >= minActiveMirrorQEMU
 }
 
-// mirroredDisk is a disk that the driver sends itself.
+// mirroredDisk is a disk whose data the driver, instead of libvirt, sends to the destination.
 type mirroredDisk struct {
-	name   string // names its mirror job, its target node, its local export and the copy of its bitmap
+	name   string // the name of every object that the migration creates in QEMU for this disk
 	node   string // QEMU's block node for the disk's qcow2 file
 	export string // the name of its NBD export on the destination
-	sync   string // the data that the job copies besides new writes: "none", "top" (the top file) or "full"
+	// What the mirror job copies besides new writes: "none", "top" (the disk's own file) or "full" (also its backing
+	// files).
+	sync   string
 	bitmap string // if sync is "none", the dirty bitmap of the changes that the destination lacks
 }
 
-// monitor runs commands of QEMU's control protocol (QMP) on the migration's connection. It takes no context, because
+// runQMP runs commands of QEMU's control protocol (QMP) on the migration's connection. It takes no context, because
 // returning on cancellation would leave a command running with an unknown outcome.
 func (m *outgoingMigration) monitor(call func(qmp) error) error {
 	return m.s.callWithTimeout(context.Background(), m.d.opt.CallLimit, func(l *golibvirt.Libvirt) error { return call(qmp{l, m.dom}) })
 }
 
-// performWithChanges replaces perform if the destination has older copies of some disks.
+// performWithChanges transfers the guest's disks and then its memory, and leaves the guest paused. It is used if the
+// destination has older copies of some disks.
 func (m *outgoingMigration) performWithChanges(ctx context.Context, route hypervisor.Route, answer hypervisor.Answer) (err error) {
 	disks, err := m.planMirrors(ctx, answer.Bitmaps)
 	if err != nil {
@@ -112,7 +117,8 @@ func (m *outgoingMigration) performWithChanges(ctx context.Context, route hyperv
 	return m.finishMirrors(link.ctx, disks)
 }
 
-// planMirrors decides for each writable disk what must be copied.
+// planMirrors decides for each writable disk what must be copied. bitmaps has the serial number of each disk of which
+// the destination has an older copy, with the name of the dirty bitmap that marks the changes since.
 func (m *outgoingMigration) planMirrors(ctx context.Context, bitmaps map[string]string) (disks []mirroredDisk, _ error) {
 	def, err := m.d.liveDomain(ctx, m.dom)
 	if err != nil {
@@ -157,8 +163,8 @@ func (m *outgoingMigration) planMirrors(ctx context.Context, bitmaps map[string]
 }
 
 // startMirrors starts a mirror job for each disk. In write-blocking mode, a guest's write completes only when the
-// destination has it too. That is necessary because QEMU cannot write to any disk after it has sent the memory. Without
-// auto-dismiss, a job that has ended stays listed, so that its error can be read.
+// destination has it too. A mirror that lagged behind could not catch up, because QEMU cannot write to any disk after
+// it has sent the memory. With auto-dismiss off, a job that has ended stays listed, so that its error can be read.
 func (m *outgoingMigration) startMirrors(ctx context.Context, disks []mirroredDisk) error {
 	server := map[string]any{"type": "unix", "path": m.d.mirrorSocket(m.instance)}
 	for _, disk := range disks {
@@ -227,8 +233,9 @@ func (m *outgoingMigration) awaitMirrors(ctx context.Context, disks []mirroredDi
 	return nil
 }
 
-// finishMirrors ends the jobs of the paused guest. Cancelling a ready mirror flushes its target, and does not switch
-// the disk to it.
+// finishMirrors ends the mirror jobs of the paused guest. A job is "ready" when the destination's disk is in sync.
+// Cancelling such a job is QEMU's way to end it successfully: QEMU flushes the destination's disk, and keeps using the
+// local file.
 func (m *outgoingMigration) finishMirrors(ctx context.Context, disks []mirroredDisk) error {
 	if err := m.awaitMirrors(ctx, disks, "ready"); err != nil {
 		return err
@@ -255,6 +262,7 @@ func (d *Driver) EndSending(ctx context.Context, instance string, epoch int64) e
 	return errors.Join(removeSocket(d.changesSocket(instance)), removeSocket(marker))
 }
 
+// removeMirrors removes the jobs, exports, bitmap copies and block nodes that a migration has left in a guest's QEMU.
 func (d *Driver) removeMirrors(ctx context.Context, instance string, epoch int64) error {
 	dom, _, err := d.activeDomain(ctx, instance, epoch)
 	if err != nil {
@@ -279,6 +287,7 @@ func (d *Driver) removeMirrors(ctx context.Context, instance string, epoch int64
 	}))
 }
 
+// removeSocket removes a socket's file, if it exists.
 func removeSocket(path string) error {
 	if err := os.Remove(path); !errors.Is(err, fs.ErrNotExist) {
 		return err
@@ -286,7 +295,7 @@ func removeSocket(path string) error {
 	return nil
 }
 
-// qemuJob is an element of the answer to query-jobs.
+// qemuJob is a background job of QEMU, as the command query-jobs reports it. Error is empty unless the job has failed.
 type qemuJob struct{ ID, Status, Error string }
 
 // mirrorJobs returns the migration's mirror jobs by name.
@@ -329,16 +338,18 @@ func (q qmp) dismissMirrors(deadline time.Time) error {
 	}
 }
 
-// blockNode is an element of the answer to query-named-block-nodes. That command can crash QEMU during a block pull:
-// see pull.go.
+// blockNode is an open disk, or one layer of it, as QEMU's command query-named-block-nodes reports it.
 type blockNode struct {
 	Name    string `json:"node-name"`
 	Bitmaps []struct {
-		Name                          string
+		Name string
+		// Whether the bitmap tracks new writes, is in use by another operation, or has missed writes.
 		Recording, Busy, Inconsistent bool
 	} `json:"dirty-bitmaps"`
 }
 
+// blockNodes lists QEMU's block nodes. The query can crash QEMU while a disk is being loaded by a block pull, so the
+// caller must have called stopPulls.
 func (q qmp) blockNodes() (nodes []blockNode, err error) {
 	err = q.execute("query-named-block-nodes", map[string]any{"flat": true}, &nodes)
 	return nodes, err
@@ -358,8 +369,8 @@ func (q qmp) isRecording(node, bitmap string) (bool, error) {
 	return false, err
 }
 
-// serveChanges exports the disks read-only over NBD. QEMU exports only a bitmap that no longer changes, so each export
-// gets a disabled copy of its bitmap.
+// serveChanges exports the disks read-only over NBD at socket, with their dirty bitmaps. QEMU exports only a bitmap
+// that no longer changes, so each export gets a copy of its bitmap that does not record new writes.
 func (q qmp) serveChanges(socket string, disks []mirroredDisk) error {
 	address := map[string]any{"type": "unix", "data": map[string]any{"path": socket}}
 	if err := q.execute("nbd-server-start", map[string]any{"addr": address}, nil); err != nil {
@@ -382,7 +393,8 @@ func (q qmp) serveChanges(socket string, disks []mirroredDisk) error {
 	return nil
 }
 
-// stopNBDServer stops QEMU's NBD server if it runs. QEMU has only one, and backups need it too.
+// stopNBDServer stops QEMU's NBD server if it runs. A QEMU can run only one such server, so leaving it running would
+// make the next backup fail.
 func (q qmp) stopNBDServer() error {
 	err := q.execute("nbd-server-stop", map[string]any{}, nil)
 	if err != nil && strings.Contains(err.Error(), "not running") {
@@ -413,6 +425,7 @@ func (q qmp) stopServingChanges(socket string) error {
 	return err
 }
 
+// removeMirrorTargets removes the block nodes through which the mirror jobs wrote to the destination.
 func (q qmp) removeMirrorTargets() error {
 	nodes, err := q.blockNodes()
 	for _, n := range nodes {

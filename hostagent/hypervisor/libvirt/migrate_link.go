@@ -16,20 +16,20 @@ import (
 )
 
 const (
-	// dataStep and zeroStep are the most bytes that are copied or zeroed in one step. The guest's writes wait during a
-	// step.
-	dataStep = 1 << 20
-	zeroStep = 64 << 20
+	// A disk is copied in steps, and the guest's writes wait during each step.
+	dataStep = 1 << 20  // the most bytes of data that one step copies
+	zeroStep = 64 << 20 // the most bytes that one step sets to zero
 
-	// stallLimit is how long the destination may take to respond before the migration fails. The guest's writes are
+	// stallTimeout is how long the destination may take to respond before the migration fails. The guest's writes are
 	// blocked meanwhile.
 	stallLimit = 15 * time.Second
 )
 
 var errStalled = errors.New("the other host's disks have stopped responding")
 
-// mirrorLink sends two streams of disk data to a migration's destination: the guest's new writes, which come from
-// QEMU's mirror jobs, and the clusters (qcow2 blocks) that changed before the migration.
+// mirrorLink sends two streams of disk data to a migration's destination. One has the guest's new writes, which QEMU's
+// mirror jobs repeat as they happen. The other has the disk's clusters (qcow2 blocks) that changed before the
+// migration.
 //
 // The guest can overwrite a cluster while that cluster is being copied, and the older data must not arrive last. So the
 // link holds back all mirrored writes from the time that it reads a cluster until the destination has written it. QEMU
@@ -38,15 +38,16 @@ var errStalled = errors.New("the other host's disks have stopped responding")
 type mirrorLink struct {
 	// ctx ends when the link has failed or is closed. All its connections end with it, which releases the guest's writes.
 	ctx    context.Context
-	cancel context.CancelCauseFunc
+	cancel context.CancelCauseFunc // ends ctx, with the link's failure as the cause
 
-	destination string     // the socket that leads to the destination's NBD server
-	writeMu     sync.Mutex // held while a part is copied or a mirrored write is forwarded
-	running     sync.WaitGroup
+	destination string         // the socket that leads to the destination's NBD (Network Block Device) server
+	writeMu     sync.Mutex     // held while a range of a disk is copied or a mirrored write is forwarded
+	running     sync.WaitGroup // the link's goroutines
 }
 
-// openMirrorLink listens at path for QEMU's mirror jobs. It never removes the socket's file, which marks that QEMU
-// needs cleaning up. It reads from the given export to check that the destination responds.
+// openMirrorLink listens at path for QEMU's mirror jobs, and forwards them to the socket destination. To notice a
+// stalled destination, it keeps reading from the disk that is named export there. The file at path remains after the
+// link has closed, as a sign that the jobs must still be removed from QEMU.
 func openMirrorLink(ctx context.Context, path, destination, export string) (*mirrorLink, error) {
 	listener, err := net.ListenUnix("unix", &net.UnixAddr{Name: path, Net: "unix"})
 	if err != nil {
@@ -57,7 +58,7 @@ func openMirrorLink(ctx context.Context, path, destination, export string) (*mir
 	k := &mirrorLink{destination: destination}
 	k.ctx, k.cancel = context.WithCancelCause(ctx)
 	context.AfterFunc(k.ctx, func() { _ = listener.Close() })
-	if err := socket.Admit(path); err != nil { // the directory's permissions admit only QEMU
+	if err := socket.Admit(path); err != nil { // opens the socket to all users, but only QEMU can enter its directory
 		k.close()
 		return nil, err
 	}
@@ -80,14 +81,15 @@ func (k *mirrorLink) close() {
 	k.running.Wait()
 }
 
-// withStallTimeout runs a step, and ends the link if the step takes longer than stallLimit.
+// withStallTimeout runs a step, and ends the link if the step takes longer than stallTimeout.
 func (k *mirrorLink) withStallTimeout(step func() error) error {
 	overdue := time.AfterFunc(stallLimit, func() { k.cancel(errStalled) })
 	defer overdue.Stop()
 	return step()
 }
 
-// watch reads from the destination every second, and returns the first error.
+// watch reads from the destination's disk named export every second, to check that it responds. It returns the first
+// error.
 func (k *mirrorLink) watch(export string) error {
 	var disk *blocks.Client
 	err := k.withStallTimeout(func() (err error) {
@@ -139,8 +141,8 @@ func (k *mirrorLink) forward(local net.Conn) {
 	}
 }
 
-// copyChanges copies the clusters that a disk's dirty bitmap marks. It reads them from QEMU's NBD server at the socket
-// source, and writes them to the destination.
+// copyChanges copies the clusters that a disk's dirty bitmap (QEMU's record of writes) marks as changed. It reads them
+// from the local QEMU's NBD server, whose socket path is source, and writes them to the destination.
 func (k *mirrorLink) copyChanges(source string, disk mirroredDisk) error {
 	from, err := blocks.Dial(k.ctx, source, disk.name, disk.name)
 	if err != nil {
@@ -175,12 +177,12 @@ func (k *mirrorLink) copyChanges(source string, disk mirroredDisk) error {
 	return to.Flush() // flush now, so that the final flush, during which the guest is paused, is short
 }
 
-// copyPart copies a part of a disk while the mirrors wait.
+// copyPart copies the changed clusters in one range of a disk. The guest's mirrored writes are held back meanwhile.
 func (k *mirrorLink) copyPart(from, to *blocks.Client, part repository.Extent, buffer []byte) error {
 	k.writeMu.Lock()
 	defer k.writeMu.Unlock()
 
-	// A range that was zero when the changes were listed may have data by now.
+	// List the range's changes again, because the guest may have written data to clusters that were zero before.
 	extents, err := from.Changes(k.ctx, part.Off, part.Len)
 	if err != nil {
 		return err
@@ -193,6 +195,7 @@ func (k *mirrorLink) copyPart(from, to *blocks.Client, part repository.Extent, b
 	return nil
 }
 
+// copyExtent copies the byte range e between two disks, or zeroes it in the target if e.Zero is set.
 func copyExtent(from, to *blocks.Client, e repository.Extent, buffer []byte) error {
 	if e.Zero {
 		return to.Zero(e.Off, e.Len)

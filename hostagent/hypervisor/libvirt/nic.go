@@ -19,8 +19,8 @@ func addNICs(d *libvirtxml.Domain, spec hypervisor.Spec) {
 }
 
 // newNIC returns a virtio NIC on an existing tap device. Mica creates and configures the tap itself. With the type
-// "ethernet" and Managed "no", libvirt only opens it in the host's network namespace, and never touches it again. The
-// NIC has no boot ROM, because EC2 has no network boot.
+// "ethernet" and Managed "no", libvirt only opens the tap, in the host's network namespace, and never touches it again.
+// The NIC has no boot ROM (firmware for booting from the network), because EC2 instances cannot boot that way either.
 func newNIC(n hypervisor.NIC) libvirtxml.DomainInterface {
 	i := libvirtxml.DomainInterface{
 		MAC:    &libvirtxml.DomainInterfaceMAC{Address: n.MAC},
@@ -33,15 +33,15 @@ func newNIC(n hypervisor.NIC) libvirtxml.DomainInterface {
 	// The NIC has no MTU element, because Linux would treat it as the largest MTU that the guest may set. DHCP
 	// announces the MTU instead.
 	//
-	// The backend is not named either. libvirt then uses vhost-net, which moves frames inside the kernel, if the guest
-	// runs under KVM and the host has /dev/vhost-net. Otherwise QEMU moves the frames.
+	// The definition also does not say what moves the frames. libvirt then chooses the kernel's fast vhost-net driver
+	// if the guest runs under KVM and the host has /dev/vhost-net. If not, QEMU moves the frames itself.
 	if n.Queues > 1 {
 		i.Driver = &libvirtxml.DomainInterfaceDriver{Queues: uint(n.Queues)}
 	}
 	return i
 }
 
-// queuesOf returns the number of queue pairs of an interface.
+// queuesOf returns how many pairs of send and receive queues a network interface has.
 func queuesOf(i libvirtxml.DomainInterface) uint {
 	if i.Driver == nil {
 		return 1
@@ -49,9 +49,9 @@ func queuesOf(i libvirtxml.DomainInterface) uint {
 	return max(i.Driver.Queues, 1)
 }
 
-// addRootPorts adds spare PCIe root ports for the devices that may be hot-plugged later. Each such device needs its own
-// port, because QEMU cannot hot-plug into the root bus, and cannot add a port to a running guest. libvirt by itself
-// adds ports for the devices that exist at the start, and not enough for later devices.
+// addRootPorts adds spare PCIe root ports, which act as slots, for the devices that may be hot-plugged later. Each such
+// device needs its own port, because QEMU cannot hot-plug into the root bus, and cannot add a port to a running guest.
+// libvirt by itself adds ports for the devices that exist at the start, and not enough for later devices.
 func addRootPorts(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	spare := max(spec.MaxNICs-len(spec.NICs), 0)
 	if !spec.SCSI {
@@ -69,7 +69,8 @@ func addRootPorts(d *libvirtxml.Domain, spec hypervisor.Spec) {
 }
 
 // usedRootPorts counts the devices that occupy a PCIe root port: all virtio devices, e1000e NICs and the USB
-// controller. All channels share one controller. A test fails if a kind of device is missing here.
+// controller. All channels (virtio serial ports) count as one, because they share a controller. A test fails if a kind
+// of device is missing here.
 func usedRootPorts(d *libvirtxml.DomainDeviceList) int {
 	n := len(d.Interfaces) + len(d.RNGs) + min(len(d.Channels), 1)
 	if len(d.Videos) > 0 && d.Videos[0].Model.Type == "virtio" {

@@ -12,8 +12,8 @@ import (
 )
 
 // addPanicDevice adds pvpanic, a device through which the guest's kernel reports a panic. libvirt then resets the guest
-// within the same QEMU, so a panic costs no more than a reboot. arm64 has no ISA bus, and libvirt 9.0 has no other
-// panic device for it.
+// within the same QEMU, so a panic costs no more than a reboot. An arm64 guest gets no such device: libvirt 9.0 offers
+// pvpanic only on the ISA bus, which arm64 lacks.
 func addPanicDevice(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	d.OnCrash = "restart" // applies only to guest panics; libvirt does not restart a QEMU that has died
 	if spec.ARM64() {
@@ -30,16 +30,18 @@ func (d *Driver) handlePanicEvent(e golibvirt.DomainEventLifecycleMsg) {
 	}
 }
 
+// recordPanic stores the time of a guest's kernel panic with the guest's reboot history.
 func (d *Driver) recordPanic(instance string) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	c := d.reboots[instance].endBurst() // the reset that follows is a new reboot
+	c := d.reboots[instance].endBurst() // count the reset after the panic separately from any reboot just before it
 	c.panicked = time.Now()
 	d.reboots[instance] = c
 }
 
-// haltedByPanic reports whether a guest is halted after a panic. That happens if libvirtd was not running at the time,
-// because it does not reset the guest later. The state is "crashed" at first, and "paused" after a reset.
+// haltedByPanic reports whether libvirt's state and reason describe a guest that is halted after a panic. A guest stays
+// halted if libvirtd was not running at the time, because libvirtd does not reset it later. The state is "crashed" at
+// first, and "paused" after a reset.
 func haltedByPanic(state, reason int32) bool {
 	return state == int32(golibvirt.DomainCrashed) || (state == int32(golibvirt.DomainPaused) && reason == int32(golibvirt.DomainPausedCrashed))
 }
@@ -47,12 +49,12 @@ func haltedByPanic(state, reason int32) bool {
 // libvirtResetDelay is how long the driver waits for libvirt to reset a panicked guest by itself.
 const libvirtResetDelay = 3 * time.Second
 
-// ensureResetAfterPanic handles two cases in which libvirt would not reset a panicked guest. It resets a guest that is
-// already halted. It also changes on_crash to "restart" for a guest that an older release started, whose panic would
-// end QEMU.
+// ensureResetAfterPanic handles two cases in which libvirt would not reset a panicked guest. If halted is set, it
+// resets the guest. If the guest's XML definition says that a panic ends QEMU, as older releases of Mica had it, it
+// changes that setting (on_crash) to "restart".
 //
-// It works in the background, because libvirt may be busy with the guest for minutes. After a failure, the next Observe
-// tries again.
+// It works in the background, because libvirt may be busy with the guest for minutes. After a failure, the next call of
+// Driver.Observe tries again.
 func (d *Driver) ensureResetAfterPanic(ctx context.Context, dom golibvirt.Domain, instance, definition string, halted bool) {
 	outdated := strings.Contains(definition, "<on_crash>destroy</on_crash>")
 	if !outdated && !halted {

@@ -14,8 +14,8 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// Plug implements hypervisor.Hypervisor. It changes only the running domain, and not the stored definition, which every
-// start replaces.
+// Plug implements hypervisor.Hypervisor. It attaches, changes or detaches a device of a running guest. It does not
+// update the definition that libvirt stores for the next start, because Mica replaces that at every start.
 func (d *Driver) Plug(ctx context.Context, instance string, epoch int64, dev hypervisor.Device, want hypervisor.DeviceState) error {
 	fail := func(err error) error {
 		return fmt.Errorf("plug %s of %s/%d %s: %w", dev.Key(), instance, epoch, want, err)
@@ -46,8 +46,8 @@ func (d *Driver) Plug(ctx context.Context, instance string, epoch int64, dev hyp
 		return nil
 	}
 
-	// A disk cannot be removed during its own block pull, and reading its size during any pull can crash QEMU: see
-	// pull.go.
+	// Stop the block pulls, QEMU's jobs that load a disk's data from a server. A disk cannot be removed during its own
+	// pull, and reading its size during any disk's pull can crash QEMU (see pull.go).
 	at := slices.IndexFunc(have.Disks, func(d libvirtxml.DomainDisk) bool { return d.Serial == dev.Key() })
 	if at >= 0 && (want == hypervisor.Up || isLoading(have.Disks[at])) {
 		allow, err := d.stopPulls(ctx, instance, dom, d.opt.GuestLimit)
@@ -87,7 +87,7 @@ func isUnplugPending(err error) bool {
 	return strings.Contains(err.Error(), "in the process of unplug")
 }
 
-// isOutOfSlots reports whether err is libvirt's error for a guest without a free PCIe root port.
+// isOutOfSlots reports whether err is libvirt's error for a guest that has no free PCIe slot for another device.
 func isOutOfSlots(err error) bool {
 	return strings.Contains(err.Error(), "No more available PCI slots")
 }
@@ -99,12 +99,14 @@ type plugCall func(*golibvirt.Libvirt, golibvirt.Domain) error
 // modifyLive applies a change to the running guest, and not to its stored definition.
 const modifyLive = uint32(golibvirt.DomainDeviceModifyLive)
 
+// attachCall returns the call that adds a device, given as XML, to a running guest.
 func attach(device string) plugCall {
 	return func(l *golibvirt.Libvirt, dom golibvirt.Domain) error {
 		return l.DomainAttachDeviceFlags(dom, device, modifyLive)
 	}
 }
 
+// detachCall returns the call that asks a running guest to release a device, given as XML.
 func detach(device string) plugCall {
 	return func(l *golibvirt.Libvirt, dom golibvirt.Domain) error {
 		return l.DomainDetachDeviceFlags(dom, device, modifyLive)
@@ -145,7 +147,8 @@ func plugNIC(devices *libvirtxml.DomainDeviceList, nic hypervisor.NIC, want hype
 	}, err
 }
 
-// plugDisk returns the call that brings a disk into the wanted state. Down detaches it by force.
+// plugDisk returns the call that brings a disk into the wanted state. Up attaches it, or updates its size and I/O
+// limits. Gone asks the guest to release it, and Down detaches it by force.
 func plugDisk(def *libvirtxml.Domain, disk hypervisor.Disk, want hypervisor.DeviceState) (plugCall, error) {
 	have := def.Devices.Disks
 	if disk.IsCD() {
@@ -202,8 +205,8 @@ func (d *Driver) activeDevices(ctx context.Context, instance string, epoch int64
 	return dom, def.Devices, nil
 }
 
-// activeDomain returns the domain and the current definition of a guest. It fails with ErrEpoch for another epoch, and
-// with ErrState if the guest has ended.
+// activeDomain returns the domain and the current definition of a guest. It fails with ErrEpoch if the guest has
+// another epoch (boot number), and with ErrState if the guest has ended.
 func (d *Driver) activeDomain(ctx context.Context, instance string, epoch int64) (golibvirt.Domain, *libvirtxml.Domain, error) {
 	dom, g, err := d.find(ctx, instance)
 	switch {
@@ -231,6 +234,7 @@ func (d *Driver) liveDomain(ctx context.Context, dom golibvirt.Domain) (*libvirt
 	return def, nil
 }
 
+// definitionXML returns a domain's current definition as XML text.
 func (d *Driver) definition(ctx context.Context, dom golibvirt.Domain) (text string, err error) {
 	err = d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) error {
 		text, err = l.DomainGetXMLDesc(dom, 0)
@@ -239,8 +243,8 @@ func (d *Driver) definition(ctx context.Context, dom golibvirt.Domain) (text str
 	return text, err
 }
 
-// readDevices fills in g's NICs, disks, USB addresses and machine type from a domain's XML. Every Observe needs them,
-// so it parses only those elements, which is much cheaper than parsing the whole definition.
+// readDevices fills in g's NICs, disks, USB addresses and machine type from a domain's XML. It runs whenever the agent
+// polls a guest, so it parses only those elements, which is much cheaper than parsing the whole definition.
 func readDevices(definition string, g *hypervisor.Guest) error {
 	var def struct {
 		Type struct {
@@ -258,11 +262,11 @@ func readDevices(definition string, g *hypervisor.Guest) error {
 			Serial string `xml:"serial"`
 			Device string `xml:"device,attr"`
 			Source struct {
-				File string `xml:"file,attr"`
-				Name string `xml:"name,attr"`
+				File string `xml:"file,attr"` // the path of a local disk
+				Name string `xml:"name,attr"` // the name of a disk on network storage
 			} `xml:"source"`
 		} `xml:"devices>disk"`
-		Hostdevs []hostdevXML `xml:"devices>hostdev"`
+		Hostdevs []hostdevXML `xml:"devices>hostdev"` // the host's devices that are passed through to the guest
 	}
 
 	if err := xml.Unmarshal([]byte(definition), &def); err != nil {

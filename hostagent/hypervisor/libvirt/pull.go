@@ -13,23 +13,23 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// A block pull is a QEMU job that copies the data of a disk's backing chain into its top file while the guest runs. Mica uses it
-// to load a disk from an NBD server.
+// A block pull is a QEMU job that fills a disk's own file with the data of the images beneath it, while the guest runs.
+// Mica uses it to load a disk from an NBD (Network Block Device) server.
 //
-// When a pull completes, fails or is cancelled, QEMU keeps a filter node without a child until libvirt dismisses the job.
-// If QEMU gets the command query-named-block-nodes in that interval, it crashes (https://gitlab.com/qemu-project/qemu/-/issues/3149).
-// The command lists the nodes of all disks, and a pull can end at any moment. So the driver never causes that command
-// while any disk of the guest has a pull.
+// When a pull completes, fails or is cancelled, QEMU's list of open disks (block nodes) has a broken entry until
+// libvirt dismisses the job. If QEMU gets the command query-named-block-nodes in that interval, it crashes
+// (https://gitlab.com/qemu-project/qemu/-/issues/3149). The command lists the nodes of all disks, and a pull can end at
+// any moment. So the driver never causes that command while any disk of the guest has a pull.
 //
-// libvirt sends the command by itself after each pull that completes. It also sends it for a disk's size, for block statistics in
-// bulk, and for backups, checkpoints, copies of disks and migrations. Therefore:
+// libvirt sends the command by itself after each pull that completes. It also sends it for a disk's size, for block
+// statistics in bulk, and for backups, checkpoints, copies of disks and migrations. Therefore:
 //
-//   - A guest has one pull at a time. Otherwise the query after one pull can hit the end of another.
-//   - Call stopPulls before any of the other operations.
-//   - Only a disk that is backed by an NBD server has a pull. libvirt removes the server from the definition after it has
-//     dismissed the job.
+//   - A guest has one pull at a time, so that the query after one pull cannot hit the end of another.
+//   - Call stopPulls before any of those other operations.
+//   - Check only the disks that have an NBD server in the guest's definition. No other disk gets a pull, and
+//     libvirt removes the server from the definition only after it has dismissed the job.
 //
-// The driver asks libvirt which pulls exist, so these rules also hold for pulls that an earlier agent started.
+// The driver asks libvirt which pulls exist, so these rules also hold for pulls that began before the agent restarted.
 
 // pullLock returns the lock that controls the start of a guest's pulls and disk copies. Starting one takes the write
 // lock, so holding the read lock prevents both. Writers use only TryLock, so a goroutine can safely take the read lock
@@ -39,14 +39,15 @@ func (d *Driver) pullLock(instance string) *sync.RWMutex {
 	return lock.(*sync.RWMutex)
 }
 
-// startPull starts the pull of a disk that has no job. It does nothing if the guest has another pull, or if pulls are stopped.
+// startPull starts the pull of the disk named dev, such as vdb. It does nothing if the guest already has a pull, or
+// while stopPulls prevents pulls.
 func (d *Driver) startPull(ctx context.Context, instance string, dom golibvirt.Domain, dev string) error {
 	lock := d.pullLock(instance)
 	if !lock.TryLock() {
 		return nil
 	}
-	// Unlocking is safe even if callQEMU times out, because it refuses the guest's other calls, including those of
-	// stopPulls, until its call has returned.
+	// If callQEMU times out, the pull may start after this unlock. That is safe, because stopPulls cannot succeed
+	// meanwhile: callQEMU refuses the guest's other calls until the late call has returned.
 	defer lock.Unlock()
 
 	devs, err := d.loadingDisks(ctx, dom)

@@ -8,27 +8,27 @@ import (
 
 // qemuEvent is an event from a guest's QEMU, such as SHUTDOWN.
 type qemuEvent struct {
-	domain        string
-	name          string
-	causedByGuest bool // the guest, and not the host, caused the event
+	domain        string // libvirt's name of the guest
+	name          string // the kind of event, such as "SHUTDOWN"
+	causedByGuest bool   // the guest, and not the host, caused the event
 }
 
 // eventParser extracts QEMU's events from the byte stream that libvirtd sends. It is needed because go-libvirt drops
 // events without details, such as POWERDOWN, which reports a press of the power button.
 type eventParser struct {
-	head    [headerSize]byte
-	have    int    // bytes of head received so far
-	skip    int    // remaining bytes of a message that is not an event
-	payload []byte // the body of the event being received; its capacity is the full size
+	head    [headerSize]byte // the header of the message being received
+	have    int              // bytes of head received so far
+	skip    int              // remaining bytes of a message that is not an event
+	payload []byte           // the body of the event being received; its capacity is the full size
 }
 
 // Constants of libvirt's RPC protocol. Each message begins with seven fields of four bytes: length, program, version,
 // procedure, type, serial and status.
 const (
-	headerSize       = 28
-	qemuProgram      = 0x20008087
-	qemuMonitorEvent = 6
-	maxEvent         = 1 << 20
+	headerSize       = 28         // in bytes
+	qemuProgram      = 0x20008087 // the header's program number for QEMU-specific messages
+	qemuMonitorEvent = 6          // the header's procedure number for an event from QEMU
+	maxEvent         = 1 << 20    // in bytes; larger events are skipped
 )
 
 // read consumes the next received bytes, and calls onEvent for each complete event. A message may be split across
@@ -71,8 +71,9 @@ func (e *eventParser) beginMessage() {
 	e.skip = max(size, 0)
 }
 
-// decodeEvent decodes a qemu_domain_monitor_event_msg, which is in XDR format. Its fields are the callback's ID, the
-// domain (name, UUID and ID), the event's name, seconds, microseconds, and optional details in JSON.
+// decodeEvent decodes the body of an event message (libvirt's qemu_domain_monitor_event_msg). It is in XDR, a
+// big-endian binary format. Its fields are the callback's ID, the domain (name, UUID and ID), the event's name,
+// seconds, microseconds, and optional details in JSON.
 func decodeEvent(b []byte) (qemuEvent, error) {
 	short := false
 	take := func(n int) []byte {

@@ -19,9 +19,10 @@ import (
 	"github.com/micacloud/mica/internal/base/backoff"
 )
 
-// A saved guest consists of its definition, a zero byte, and QEMU's migration stream. libvirt's save and restore are
-// unsuitable: they write the memory to an unencrypted file, and restore only the same domain. So the driver tells QEMU
-// directly to migrate to, or from, a Unix socket that Mica serves.
+// A saved guest consists of its XML definition, a zero byte, and its memory in the format that QEMU sends in a live
+// migration. libvirt's own save and restore are unsuitable: they write the memory to an unencrypted file, and cannot
+// restore it as a different guest. So the driver tells QEMU directly to migrate to, or from, a Unix socket that Mica
+// serves.
 
 var _ hypervisor.MemorySaver = (*Driver)(nil)
 
@@ -33,6 +34,7 @@ func (d *Driver) Save(ctx context.Context, instance string, epoch int64, to io.W
 	return nil
 }
 
+// save pauses a guest, and writes its definition and memory to the writer to.
 func (d *Driver) save(ctx context.Context, instance string, epoch int64, to io.Writer) error {
 	dom, _, err := d.activeDevices(ctx, instance, epoch)
 	if err != nil {
@@ -111,8 +113,8 @@ func pauseForSave(l *golibvirt.Libvirt, dom golibvirt.Domain) error {
 	return l.DomainSuspend(dom)
 }
 
-// disableMigrationHandshakes turns off the capabilities that make QEMU wait for the destination or for libvirt, or send
-// dirty bitmaps. An earlier migration between hosts may have left them on.
+// disableMigrationHandshakes turns off the migration options that make QEMU wait for the destination or for libvirt, or
+// send its records of changed disk blocks (dirty bitmaps). An earlier migration between hosts may have left them on.
 func (q qmp) disableMigrationHandshakes() error {
 	var off []any
 	for _, name := range []string{"return-path", "pause-before-switchover", "dirty-bitmaps"} {
@@ -121,6 +123,8 @@ func (q qmp) disableMigrationHandshakes() error {
 	return q.execute("migrate-set-capabilities", map[string]any{"capabilities": off}, nil)
 }
 
+// prepareMemorySocket returns the path for the socket that carries a guest's memory, and removes any stale socket
+// there.
 func (d *Driver) memorySocket(ctx context.Context, instance string) (string, error) {
 	path, err := d.DiskSocket(ctx, instance, "memory")
 	if err != nil {
@@ -198,14 +202,16 @@ func (d *Driver) Restore(ctx context.Context, spec hypervisor.Spec, from io.Read
 	return nil
 }
 
-// The definition of a guest with host-passthrough does not say which processor the guest saw. An XML comment after the
-// definition records it. Older releases ignore the comment.
+// cpuComment and endComment enclose the host's processor model, in an XML comment after a saved definition. The
+// definition does not name the model if the guest simply sees the host's processor (host-passthrough). Older releases
+// of Mica ignore the comment.
 const cpuComment, endComment = "<!-- host processor: ", " -->"
 
+// appendCPUComment records the host's processor model after a guest's definition, so that checkCPU can compare it.
 func withCPU(definition, cpu string) string { return definition + cpuComment + cpu + endComment }
 
-// checkCPU refuses memory that was saved on another processor model. QEMU would load it, and the guest would crash at
-// the first instruction that this processor lacks.
+// checkCPU fails if the saved definition records another processor model than cpu, which is this host's model. QEMU
+// would load the memory anyway, and the guest would crash at the first instruction that this processor lacks.
 func checkCPU(saved, cpu string) error {
 	_, was, _ := strings.Cut(saved, cpuComment)
 	if was = strings.TrimSuffix(was, endComment); was != "" && cpu != "" && was != cpu {
@@ -214,7 +220,7 @@ func checkCPU(saved, cpu string) error {
 	return nil
 }
 
-// restoreDefinition returns the definition of a guest that waits for saved memory. It also returns the devices of spec
+// definitionForRestore returns the definition of a guest that waits for saved memory. It also returns the devices of spec
 // that the saved guest lacked.
 func restoreDefinition(prefix, saved string, spec hypervisor.Spec) (def *libvirtxml.Domain, later []hypervisor.Device, err error) {
 	if err := checkCPU(saved, spec.Host.CPU); err != nil {
@@ -229,7 +235,8 @@ func restoreDefinition(prefix, saved string, spec hypervisor.Spec) (def *libvirt
 		return nil, nil, errors.New("the saved guest has no disk")
 	}
 
-	// A template was saved by another instance, with other values.
+	// The memory may have been saved by another instance, as a template for fast launches. Replace that instance's UUID
+	// and root disk serial number, so that the comparisons below accept them.
 	was.UUID, was.Devices.Disks[0].Serial = hypervisor.UUID(spec.Instance), spec.Disks[0].Serial
 
 	disks, nics := spec.Disks, spec.NICs

@@ -9,7 +9,7 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// moveDisksToSCSI moves the volumes to a virtio-scsi controller if the spec asks for that. They keep the order that
+// moveDisksToSCSI moves a guest's disks to a virtio-scsi controller if the spec asks for that. They keep the order that
 // they would have as virtio disks.
 func moveDisksToSCSI(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	if !spec.SCSI {
@@ -34,8 +34,8 @@ func addSCSIController(d *libvirtxml.Domain) {
 	}
 }
 
-// asSCSI turns a virtio disk into a SCSI disk at the first free target. It skips the targets that are reserved for CD
-// drives.
+// convertToSCSI turns a virtio disk into a SCSI disk. It gives the disk the first SCSI target (a device's number on the
+// controller) that none of others uses, and that is not reserved for CD drives.
 func asSCSI(disk *libvirtxml.DomainDisk, others []libvirtxml.DomainDisk) {
 	port := 0
 	hasPort := func(d libvirtxml.DomainDisk) bool { return d.Target != nil && d.Target.Dev == portName(port) }

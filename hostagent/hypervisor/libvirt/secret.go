@@ -12,12 +12,12 @@ import (
 	"libvirt.org/go/libvirtxml"
 )
 
-// secret is the passphrase of an encrypted disk, or a disk's Ceph key. libvirt identifies it by a UUID, which Mica
-// derives from the path.
+// secret is the passphrase of an encrypted disk, or the key that gives access to a disk on Ceph storage. libvirt
+// identifies it by a UUID, which Mica derives from path.
 type secret struct {
-	path       string
-	passphrase hypervisor.Passphrase
-	ceph       bool
+	path       string                // the disk's file, or "rbd:" and its name in Ceph
+	passphrase hypervisor.Passphrase // the passphrase or the Ceph key
+	ceph       bool                  // the secret is a Ceph key
 }
 
 // cephSecret returns the secret with a disk's Ceph key. Each disk has its own secret, so that deleting it after one
@@ -26,6 +26,7 @@ func cephSecret(d hypervisor.Disk) secret {
 	return secret{path: "rbd:" + d.Path, passphrase: d.Ceph.Key, ceph: true}
 }
 
+// usage returns the XML element that tells libvirt which disk the secret is for.
 func (s secret) usage() *libvirtxml.SecretUsage {
 	if s.ceph {
 		return &libvirtxml.SecretUsage{Type: "ceph", Name: s.path}
@@ -35,6 +36,7 @@ func (s secret) usage() *libvirtxml.SecretUsage {
 
 func (s secret) uuid() string { return hypervisor.UUID("secret of " + s.path) }
 
+// secretsOf returns the passphrases and Ceph keys that QEMU needs to open the disks.
 func secretsOf(disks []hypervisor.Disk) (out []secret) {
 	for _, d := range disks {
 		if d.Passphrase != "" {
@@ -47,8 +49,8 @@ func secretsOf(disks []hypervisor.Disk) (out []secret) {
 	return out
 }
 
-// luksEncryption returns the element that describes a file's LUKS encryption, or nil if the file is not encrypted. The
-// element has only the secret's UUID, and not the passphrase.
+// luksEncryption returns the XML element that tells libvirt that a disk's file is encrypted in the LUKS format, or nil
+// if passphrase is empty. The element has only the secret's UUID, and not the passphrase.
 func luksEncryption(path string, passphrase hypervisor.Passphrase) *libvirtxml.DomainDiskEncryption {
 	if passphrase == "" {
 		return nil
@@ -56,9 +58,9 @@ func luksEncryption(path string, passphrase hypervisor.Passphrase) *libvirtxml.D
 	return &libvirtxml.DomainDiskEncryption{Format: "luks", Secrets: []libvirtxml.DomainDiskSecret{{Type: "passphrase", UUID: secret{path: path}.uuid()}}}
 }
 
-// withSecrets gives libvirt the secrets for the duration of a call, such as starting a guest or attaching a disk.
-// Ephemeral makes libvirt keep them only in memory, and Private makes it refuse to reveal them to clients. libvirt
-// passes them to QEMU encrypted with a key for that guest.
+// withSecrets gives libvirt the secrets for the duration of a call, such as starting a guest or attaching a disk. The
+// attribute Ephemeral makes libvirt keep them only in memory, and Private makes it refuse to reveal them to clients.
+// libvirt passes them to QEMU encrypted with a key for that guest.
 func (d *Driver) withSecrets(ctx context.Context, all []secret, call func() error) error {
 	if len(all) == 0 {
 		return call()
@@ -99,6 +101,7 @@ func (d *Driver) withSecrets(ctx context.Context, all []secret, call func() erro
 	return call()
 }
 
+// forgetSecret deletes a secret from libvirt, if libvirt has it.
 func (d *Driver) forgetSecret(ctx context.Context, s secret) error {
 	b, err := hex.DecodeString(strings.ReplaceAll(s.uuid(), "-", ""))
 	if err != nil || len(b) != 16 {

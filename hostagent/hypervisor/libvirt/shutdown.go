@@ -11,8 +11,8 @@ import (
 )
 
 // shutdownEvents records QEMU's events about a guest's shutdown. libvirt reports the same reason in three cases: the
-// guest powered itself off, `virsh shutdown` or libvirt-guests.service pressed its power button, or QEMU got SIGTERM.
-// QEMU's events tell these cases apart.
+// guest powered itself off, a program on the host such as `virsh shutdown` pressed its power button, or QEMU got
+// SIGTERM. QEMU's events tell these cases apart.
 type shutdownEvents struct {
 	complete          bool          // no event was missed since the guest was last started or reset
 	pendingOwnPresses int           // Mica's presses of the power button whose events have not arrived yet
@@ -21,19 +21,19 @@ type shutdownEvents struct {
 	shutDown          chan struct{} // closed when the SHUTDOWN event arrives
 }
 
-// powerButtonWindow is how long a guest may take to shut down after a press of the power button. It is the time that
-// libvirt-guests.service allows.
+// powerButtonWindow is how long a guest may take to shut down after a press of the power button. It equals the timeout
+// of libvirt-guests.service, which shuts guests down when their host shuts down.
 const powerButtonWindow = 5 * time.Minute
 
-// subscribeQEMUEvents registers a new session for QEMU's shutdown events. It discards the events of earlier sessions,
-// because later events may have been missed.
+// subscribeQEMUEvents asks for QEMU's shutdown events on a new connection to libvirtd. It discards what was recorded
+// before, because events may have been missed while there was no connection.
 func (d *Driver) subscribeQEMUEvents(s *session, l *golibvirt.Libvirt) error {
 	d.mu.Lock()
 	d.shutdowns, d.listeningSince = map[string]*shutdownEvents{}, time.Now()
 	d.mu.Unlock()
 
 	s.conn.onEvent.Store(new(d.handleQEMUEvent))
-	const regex = 1 // VIR_CONNECT_DOMAIN_QEMU_MONITOR_EVENT_REGISTER_REGEX
+	const regex = 1 // libvirt's flag that the event name is a regular expression
 	_, err := l.QEMUConnectDomainMonitorEventRegister(nil, golibvirt.OptString{"^(POWERDOWN|SHUTDOWN|RESET)$"}, regex)
 	if _, refused := errors.AsType[golibvirt.Error](err); refused { // everything else works without these events
 		d.opt.Log.Warn("libvirt does not report shutdown reasons: no shutdown will be treated as initiated by the guest", "err", err)
@@ -42,7 +42,7 @@ func (d *Driver) subscribeQEMUEvents(s *session, l *golibvirt.Libvirt) error {
 	return err
 }
 
-// shutdownEventsOf returns the instance's record, and creates it if necessary. The caller holds mu.
+// shutdownEventsOf returns the shutdownEvents of an instance, and creates them if necessary. The caller holds d.mu.
 func (d *Driver) shutdownEventsOf(instance string) *shutdownEvents {
 	w := d.shutdowns[instance]
 	if w == nil {

@@ -53,7 +53,7 @@ func (d *Driver) Signal(ctx context.Context, instance string, epoch int64, s hyp
 		d.countOwnPress(instance, -1)
 	}
 
-	// Resuming can make QEMU reopen the guest's files, which fails if they have the wrong owner.
+	// Resuming can make QEMU reopen the guest's files, which fails if they have the wrong owner. Repair that and retry.
 	if err != nil && s == hypervisor.Resume && g.State == hypervisor.Paused {
 		if took, other := d.takeDisks(ctx, dom); other != nil {
 			err = errors.Join(err, other)
@@ -80,9 +80,9 @@ func (d *Driver) Signal(ctx context.Context, instance string, epoch int64, s hyp
 	return nil
 }
 
-// takeDisks makes QEMU's user the owner of a guest's files, and reports whether any had another owner. On shared
-// storage, libvirt on the other host of a migration can return them to root. QEMU keeps running then, but fails when it
-// reopens them to gain or give up write access.
+// chownGuestFiles makes QEMU's user the owner of the files that a guest writes, and reports whether any had another
+// owner. On shared storage, libvirt on the other host of a migration can make root their owner. QEMU keeps running
+// then, but fails when it reopens them to gain or give up write access.
 func (d *Driver) takeDisks(ctx context.Context, dom golibvirt.Domain) (took bool, err error) {
 	def, err := d.liveDomain(ctx, dom)
 	if err != nil {
@@ -147,11 +147,12 @@ func signalCall(dom golibvirt.Domain, state hypervisor.State, s hypervisor.Signa
 		}
 		return func(l *golibvirt.Libvirt) error { return l.DomainDestroyFlags(dom, golibvirt.DomainDestroyDefault) }, nil
 	case hypervisor.Forget:
-		if !ended { // undefining a running domain would only make it transient
+		if !ended { // libvirt would delete the stored definition, but leave the guest running
 			return nil, hypervisor.ErrState
 		}
-		// libvirt refuses to undefine a domain that has saved state, snapshots, checkpoints or UEFI variables, unless a
-		// flag says what to do with them. Keep the variables (NVRAM), which the next boot needs, and delete the rest.
+		// Undefining deletes a domain from libvirt. libvirt refuses that if the domain has saved state, snapshots,
+		// checkpoints or UEFI variables, unless a flag says what to do with them. Keep the variables (NVRAM), which the
+		// next boot needs, and delete the rest.
 		return func(l *golibvirt.Libvirt) error {
 			return l.DomainUndefineFlags(dom, golibvirt.DomainUndefineManagedSave|golibvirt.DomainUndefineSnapshotsMetadata|golibvirt.DomainUndefineCheckpointsMetadata|golibvirt.DomainUndefineKeepNvram)
 		}, nil
@@ -168,8 +169,8 @@ func signalCall(dom golibvirt.Domain, state hypervisor.State, s hypervisor.Signa
 	if !running {
 		return nil, hypervisor.ErrState
 	}
-	// Name the ACPI power button explicitly. libvirt would otherwise prefer the guest agent, and QEMU would report no
-	// press of the button.
+	// Ask explicitly for a press of the virtual (ACPI) power button. By default, libvirt prefers to ask the QEMU agent
+	// inside the guest, and the button event that Driver.Signal expects would never arrive.
 	switch s {
 	case hypervisor.Shutdown:
 		return func(l *golibvirt.Libvirt) error {

@@ -24,14 +24,16 @@ func setSMBIOS(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	if !spec.NoEC2Identity {
 		uuid = cmp.Or(spec.UUID, d.UUID)
 		serial := uuid
-		if spec.Template { // keeps cloud-init off; the image's fast-launch agent looks for this value
+		// The guest boots only to be saved for fast launches, and this value keeps cloud-init from configuring it.
+		if spec.Template {
 			serial = "mica-template"
 		}
 		system, board = append(system, entry{Name: "serial", Value: serial}), append(board, entry{Name: "asset", Value: spec.Instance})
 	}
 
-	// libvirt accepts only the domain's UUID here. That UUID names the guest's TPM state and AppArmor profile and must be
-	// unique on the host, so no user may choose it. QEMU takes the last UUID on its command line.
+	// In the SMBIOS entries, libvirt accepts only the domain's own UUID. That UUID names the guest's TPM state and
+	// AppArmor profile and must be unique on the host, so no user may choose it. Any other UUID therefore goes directly
+	// on QEMU's command line, where the last -uuid option wins.
 	if uuid == d.UUID {
 		system = append(system, entry{Name: "uuid", Value: uuid})
 	} else {
@@ -49,13 +51,13 @@ func setSMBIOS(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	}
 }
 
-// amazon is the vendor that EC2's Nitro instances show.
+// amazonVendor is the vendor name in the SMBIOS tables of current EC2 instances.
 const amazon = "Amazon EC2"
 
-// amazonFirmware sets Amazon EC2 as the vendor of the BIOS and the chassis, because Ohai and Ansible recognize EC2 by
-// it. QEMU then writes the BIOS table instead of the firmware, and sets its "virtual machine" bit, without which
-// systemd would assume a bare-metal EC2 instance. The date is needed because Linux avoids some features on firmware of
-// unknown age.
+// setAmazonFirmware sets Amazon EC2 as the vendor of the BIOS and the chassis, because tools such as Chef's Ohai and
+// Ansible recognize EC2 by that name. The BIOS table then comes from QEMU, and not from the firmware. QEMU sets the
+// table's "virtual machine" bit, without which systemd would assume a bare-metal EC2 instance. The date is needed
+// because Linux avoids some features on firmware of unknown age.
 func amazonFirmware(s *libvirtxml.DomainSysInfoSMBIOS) {
 	type entry = libvirtxml.DomainSysInfoEntry
 	s.BIOS = &libvirtxml.DomainSysInfoBIOS{Entry: []entry{

@@ -11,8 +11,8 @@ import (
 )
 
 // inheritHardware returns the definition of a guest that continues on this host after a migration or a restore. It
-// builds the definition from spec, and copies everything that the guest can see from its previous definition. QEMU can
-// load a guest's state only into identical virtual hardware.
+// builds the definition from spec, and copies everything that the guest can see from theirs, its previous definition.
+// QEMU can load a guest's state only into identical virtual hardware.
 func inheritHardware(prefix string, theirs *libvirtxml.Domain, spec hypervisor.Spec) (*libvirtxml.Domain, error) {
 	spec.GuestAgent = theirs.Devices != nil && len(theirs.Devices.Channels) > 0
 	if x := theirs.Devices; x != nil {
@@ -34,6 +34,7 @@ func inheritHardware(prefix string, theirs *libvirtxml.Domain, spec hypervisor.S
 		return nil, err
 	}
 
+	// From here on, x has the previous devices and y the new ones.
 	x, y := theirs.Devices, d.Devices
 	switch {
 	case theirs.UUID != d.UUID || theirs.Type != d.Type:
@@ -83,7 +84,8 @@ func inheritHardware(prefix string, theirs *libvirtxml.Domain, spec hypervisor.S
 		if at < 0 {
 			return nil, fmt.Errorf("the guest has no interface %s", y.Interfaces[i].MAC.Address)
 		}
-		// The tap device already exists, and was created for the assigned number.
+		// The number of queues cannot change: the guest knows the old number, and its tap device on this host already
+		// exists with the new number.
 		if has, wanted := queuesOf(x.Interfaces[at]), queuesOf(y.Interfaces[i]); has != wanted {
 			return nil, fmt.Errorf("interface %s of the guest has %d queues, but %d are assigned: stop and start the instance",
 				y.Interfaces[i].MAC.Address, has, wanted)
@@ -104,6 +106,7 @@ func inheritHardware(prefix string, theirs *libvirtxml.Domain, spec hypervisor.S
 	return &d, nil
 }
 
+// hasMAC returns a predicate that matches the network interface with the given MAC address.
 func hasMAC(mac string) func(libvirtxml.DomainInterface) bool {
 	return func(i libvirtxml.DomainInterface) bool { return i.MAC != nil && i.MAC.Address == mac }
 }

@@ -5,10 +5,11 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// guestState translates libvirt's state and reason.
+// guestState translates libvirt's state of a guest, and its reason for that state, into Mica's terms. end says why an
+// ended guest ended. stalled says that QEMU has paused the guest because of a disk error.
 //
-// libvirtd keeps the reason for a domain's end only in memory. After a restart of libvirtd, the reason is "unknown", as
-// for a domain that was never started.
+// libvirtd keeps the reason for a guest's end only in memory. After a restart of libvirtd, the reason is "unknown", as
+// for a guest that was never started.
 func guestState(state, reason int32) (s hypervisor.State, end hypervisor.End, stalled bool) {
 	switch golibvirt.DomainState(state) {
 	case golibvirt.DomainShutoff:
@@ -26,9 +27,10 @@ func guestState(state, reason int32) (s hypervisor.State, end hypervisor.End, st
 	}
 }
 
+// translateShutoffReason translates libvirt's reason for a guest's end into Mica's.
 func endOf(reason golibvirt.DomainShutoffReason) hypervisor.End {
 	switch reason {
-	case golibvirt.DomainShutoffShutdown: // only QEMU's events tell who caused it
+	case golibvirt.DomainShutoffShutdown: // libvirt does not say who asked for it; Driver.shutdownCause finds that out
 		return hypervisor.EndPoweroff
 	case golibvirt.DomainShutoffSaved: // `virsh managedsave`, which libvirt-guests.service can run when the host shuts down
 		return hypervisor.EndHostShutdown

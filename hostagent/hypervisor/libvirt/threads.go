@@ -14,8 +14,9 @@ import (
 
 // pinHelperThreads restricts all threads of a guest's QEMU, except its vCPU threads, to cpus.
 //
-// libvirt sets the affinity of only the main thread, and relies on the cpuset cgroup for the others. A host may lack
-// that controller. Also, since Linux 6.2, widening a cpuset does not widen the affinity that a thread has inherited.
+// libvirt sets the affinity (the allowed CPUs) of only the main thread, and restricts the other threads through the
+// cpuset controller of cgroups. That is not enough: a host may lack the controller, and since Linux 6.2, adding CPUs to
+// a cpuset does not add them to the affinity that a thread has inherited.
 func pinHelperThreads(domain string, cpus cpuset.Set) error {
 	pid, err := os.ReadFile("/run/libvirt/qemu/" + domain + ".pid")
 	if err != nil {

@@ -18,11 +18,12 @@ import (
 )
 
 // A TPM is a chip that stores keys. libvirt emulates it with one swtpm process for each guest, keeps its state in a
-// local directory, and deletes that directory with the domain. An instance's TPM must outlive its domains and move with
-// its disk. So the driver copies the state into that directory before a guest starts, and saves it before the domain is
-// deleted.
+// local directory, and deletes that directory with the domain (libvirt's virtual machine). Mica creates a new domain at
+// every start, but an instance's TPM must persist and move with its disk. So the driver copies the state into that
+// directory before a guest starts, and saves it before the domain is deleted.
 
-// addTPM adds an emulated TPM 2.0. QEMU offers the CRB interface only on x86, so arm64 uses the older TIS interface.
+// addTPM adds an emulated TPM 2.0. A TPM has one of two register interfaces: QEMU offers CRB only on x86, so arm64 uses
+// the older TIS.
 func addTPM(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	if spec.TPM() == "" {
 		return
@@ -38,8 +39,8 @@ func addTPM(d *libvirtxml.Domain, spec hypervisor.Spec) {
 
 // savedTPM is the format of the file that stores a TPM's state between boots.
 type savedTPM struct {
-	Epoch int64             `json:"epoch"` // the boot that saved the state
-	Files map[string][]byte `json:"files"`
+	Epoch int64             `json:"epoch"` // the number of the instance's boot that saved the state
+	Files map[string][]byte `json:"files"` // the contents of swtpm's files, by name
 }
 
 // readTPM reads a saved TPM state. It returns nil if the file does not exist.
@@ -59,8 +60,8 @@ func readTPM(path string) (*savedTPM, error) {
 	return s, nil
 }
 
-// saveTPM saves swtpm's state from folder to the file at path. It never overwrites the state of a later epoch, which
-// another host may have written on shared storage.
+// saveTPM saves swtpm's state from folder to the file at path. epoch is the number of the guest's boot. The state of a
+// later boot, which another host may have written on shared storage, is never overwritten.
 func saveTPM(folder, path string, epoch int64) error {
 	files, err := readTPMFolder(folder)
 	if errors.Is(err, fs.ErrNotExist) { // the state was already saved and deleted, or the guest never started
@@ -140,6 +141,7 @@ func restoreTPM(folder, path string) error {
 	return nil
 }
 
+// tpmFolder returns the directory in which libvirt has swtpm keep the state of an instance's TPM.
 func (d *Driver) tpmFolder(instance string) string {
 	return filepath.Join(d.opt.TPMDir, hypervisor.UUID(instance), "tpm2")
 }

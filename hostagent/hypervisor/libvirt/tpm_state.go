@@ -6,8 +6,9 @@ import (
 	"io/fs"
 )
 
-// TPMState implements hypervisor.TPMReader. The result has epoch 0, so that any guest that starts from it may save its
-// own state later.
+// TPMState implements hypervisor.TPMReader. It returns the state of the instance's emulated TPM on this host, or the
+// saved state in file if there is none. The result has the epoch (boot number) 0, because a guest never overwrites the
+// state of a later epoch than its own.
 func (d *Driver) TPMState(instance, file string) ([]byte, error) {
 	var files map[string][]byte
 	if instance != "" {

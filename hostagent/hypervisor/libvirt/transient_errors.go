@@ -19,10 +19,10 @@ var transientCodes = []golibvirt.ErrorNumber{
 
 // transientMessages identify temporary problems for which libvirt uses a generic error code.
 var transientMessages = []string{
-	"Failed to connect socket",         // virtlogd or virtlockd is restarting
-	"Connection refused",               // likewise
-	"Connection reset by peer",         // likewise
-	"End of file while reading data",   // likewise
+	"Failed to connect socket",         // libvirt's log or lock daemon is restarting
+	"Connection refused",               // libvirt's log or lock daemon is restarting
+	"Connection reset by peer",         // libvirt's log or lock daemon is restarting
+	"End of file while reading data",   // libvirt's log or lock daemon is restarting
 	"Resource temporarily unavailable", // a process could not be created
 	"Device or resource busy",          // a previous guest's resource is not free yet
 	`Failed to get "write" lock`,       // an exiting QEMU still has the disk open

@@ -9,8 +9,8 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// setTuning places a guest's threads and memory on the host, and sets its CPU weight. It must run after the I/O threads
-// and the balloon have been added.
+// setTuning chooses the host CPUs and memory that a guest uses, and sets its share of CPU time (weight). It also
+// changes the settings of d's I/O threads and memory balloon device, so it must run after those have been added.
 func setTuning(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	if spec.Pinning != nil {
 		dedicateCores(d, spec.Pinning, spec.Tuning)
@@ -33,9 +33,9 @@ func dedicateCores(d *libvirtxml.Domain, p *hypervisor.Pinning, t hypervisor.Tun
 		d.CPUTune.IOThreadPin = append(d.CPUTune.IOThreadPin, libvirtxml.DomainCPUTuneIOThreadPin{IOThread: n + 1, CPUSet: t.SharedCPUs})
 	}
 
-	// The memory is a memfd, an anonymous file. That needs no hugetlbfs mount for the page size, but it needs a rule in
-	// deploy/packaging/debian/apparmor. Do not change the source type, because libvirt refuses a migration between a
-	// memfd and a file.
+	// The memory comes from a memfd, an anonymous file. A regular file would need a hugetlbfs mount for each page size;
+	// a memfd needs only a rule in deploy/packaging/debian/apparmor. Do not change the source type, because libvirt
+	// refuses a migration between a memfd and a file.
 	//
 	// With immediate allocation, a lack of huge pages fails the start instead of killing the guest later.
 	d.MemoryBacking = &libvirtxml.DomainMemoryBacking{
@@ -44,13 +44,14 @@ func dedicateCores(d *libvirtxml.Domain, p *hypervisor.Pinning, t hypervisor.Tun
 		MemoryAllocation: &libvirtxml.DomainMemoryAllocation{Mode: "immediate"},
 	}
 
-	// "strict" takes memory only from the NUMA node of the guest's cores, where access is fastest. On a host with one
-	// node, that gains nothing, and it fails on a kernel without NUMA support.
+	// A NUMA node is a group of cores with their local memory, which they access fastest. "strict" takes memory only
+	// from the node of the guest's cores. On a host with one node, that gains nothing, and it fails on a kernel without
+	// NUMA support.
 	if !t.OneNode {
 		d.NUMATune = &libvirtxml.DomainNUMATune{Memory: &libvirtxml.DomainNUMATuneMemory{Mode: "strict", Nodeset: strconv.Itoa(p.Node)}}
 	}
 
-	if b := d.Devices.MemBalloon; b != nil { // a page that the guest reports as free would go back to the host's pool
+	if b := d.Devices.MemBalloon; b != nil { // keep the guest from returning free huge pages, which it might not get back
 		b.FreePageReporting = ""
 	}
 }

@@ -16,8 +16,9 @@ import (
 
 var _ hypervisor.UsageMeter = (*Driver)(nil)
 
-// measure runs a call on a pooled connection. Unlike with callQEMU, a slow call does not block the guest's other calls.
-// Each guest has at most one measurement at a time, so that a hung QEMU cannot use up libvirtd's worker threads.
+// measure runs a libvirt call that reads a guest's statistics. Unlike with callQEMU, a slow call does not block the
+// guest's other calls. Each guest has at most one measurement at a time, so that a hung QEMU cannot use up libvirtd's
+// worker threads.
 func (d *Driver) measure(ctx context.Context, instance string, call func(*golibvirt.Libvirt, golibvirt.Domain) error) error {
 	if err := d.pool.checkCallAllowed(instance, false); err != nil {
 		return err
@@ -57,12 +58,13 @@ func (d *Driver) measure(ctx context.Context, instance string, call func(*golibv
 // measurementSet tracks the guests that have a measurement in progress.
 type measurementSet struct {
 	mu        sync.Mutex
-	instances []string
+	instances []string // the IDs of those guests' instances
 }
 
-// maxMeasuring is the maximum number of measurements in progress. Further measurements are refused.
+// maxMeasurements is the maximum number of measurements in progress. Further measurements are refused.
 const maxMeasuring = 3
 
+// begin registers a measurement. It returns false if the instance already has one, or if too many are in progress.
 func (m *measurementSet) begin(instance string) bool {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -73,6 +75,7 @@ func (m *measurementSet) begin(instance string) bool {
 	return true
 }
 
+// end removes the instance's measurement from the set.
 func (m *measurementSet) end(instance string) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -108,7 +111,8 @@ func (d *Driver) Usage(ctx context.Context, instance string) (hypervisor.Usage, 
 	return out, nil
 }
 
-// readUsage reads a guest's counters. The caller holds the guest's pullLock for reading.
+// readUsage reads a guest's counters. The caller holds the guest's pullLock for reading, so that no job starts
+// meanwhile that loads a disk's data from a server.
 func readUsage(l *golibvirt.Libvirt, dom golibvirt.Domain) (out hypervisor.Usage, err error) {
 	text, err := l.DomainGetXMLDesc(dom, 0)
 	if err != nil {
@@ -120,7 +124,7 @@ func readUsage(l *golibvirt.Libvirt, dom golibvirt.Domain) (out hypervisor.Usage
 	}
 	def.Devices.Disks = slices.DeleteFunc(def.Devices.Disks, isCDDrive)
 
-	// Bulk block statistics can crash QEMU while a disk is loading: see pull.go.
+	// Asking for all disks' statistics at once can crash QEMU while a disk's data is being loaded (see pull.go).
 	loading := slices.ContainsFunc(def.Devices.Disks, isLoading)
 	what := golibvirt.DomainStatsBalloon | golibvirt.DomainStatsVCPU
 	if !loading {
@@ -154,9 +158,11 @@ func readDiskUsage(l *golibvirt.Libvirt, dom golibvirt.Domain, disks []libvirtxm
 	return out
 }
 
-// parseUsage converts libvirt's statistics of a domain.
+// parseUsage converts libvirt's statistics of a guest, a list of named values such as "block.0.rd.bytes", into a Usage
+// with an entry for each of disks.
 func parseUsage(params []golibvirt.TypedParam, disks []libvirtxml.DomainDisk) (out hypervisor.Usage) {
-	// Blocks maps a disk's name, such as "vda", to its prefix, such as "block.0.".
+	// numbers has the numeric values by name. blocks maps a disk's name, such as "vda", to the prefix of its values'
+	// names, such as "block.0.".
 	numbers, blocks := map[string]uint64{}, map[string]string{}
 	for _, p := range params {
 		switch v := p.Value.I.(type) {

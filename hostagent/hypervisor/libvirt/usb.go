@@ -9,8 +9,9 @@ import (
 )
 
 const (
-	xhci = "qemu-xhci"
-	// usbPorts is QEMU's maximum. With fewer, libvirt would add a hub to a guest with many devices.
+	xhci = "qemu-xhci" // QEMU's model of a USB 3 controller
+	// usbPorts is the number of ports on the controller, and QEMU's maximum. With fewer, libvirt would add a hub to a
+	// guest with many devices.
 	usbPorts = 15
 )
 
@@ -23,9 +24,9 @@ func addUSBController(d *libvirtxml.Domain) {
 	}
 }
 
-// addTablet adds a pointing device with absolute coordinates to a guest with a screen. A PS/2 mouse reports only
-// movements, so the guest's pointer would drift away from the viewer's. An arm64 guest also gets a USB keyboard,
-// because it has no PS/2 keyboard.
+// addTablet adds a pointing device with absolute coordinates to a guest with a screen. The default PS/2 mouse reports
+// only movements, so the guest's pointer would drift away from the user's pointer in the VNC viewer. An arm64 guest
+// also gets a USB keyboard, because it has no PS/2 keyboard.
 func addTablet(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	if !spec.Tablet || !spec.VNC {
 		return

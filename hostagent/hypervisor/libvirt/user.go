@@ -18,7 +18,7 @@ var _ hypervisor.GroupProvider = (*Driver)(nil)
 // only when libvirtd restarts, so it is valid for one connection.
 type qemuUserCache struct {
 	mu       sync.Mutex
-	client   *golibvirt.Libvirt
+	client   *golibvirt.Libvirt // the connection on which uid and gid were read
 	uid, gid int
 }
 
@@ -63,8 +63,8 @@ func (d *Driver) qemuUser(ctx context.Context, s *session) (uid, gid int, err er
 	return parseQEMUUser(text)
 }
 
-// parseQEMUUser reads QEMU's user and group from libvirt's capabilities. They are the label of the security model "dac"
-// (ordinary Unix permissions), in the form "+uid:+gid".
+// parseQEMUUser reads QEMU's user and group from libvirt's capabilities, an XML description of the host. They appear as
+// "+uid:+gid" under the security model "dac" (ordinary Unix permissions).
 func parseQEMUUser(capabilities string) (uid, gid int, err error) {
 	var caps libvirtxml.Caps
 	if err := caps.Unmarshal(capabilities); err != nil {

@@ -7,7 +7,7 @@ import (
 	golibvirt "github.com/digitalocean/go-libvirt"
 )
 
-// Versions returns a text such as "libvirt 11.3.0, QEMU 10.0.13".
+// Versions returns the installed versions of libvirt and QEMU, such as "libvirt 11.3.0, QEMU 10.0.13".
 func (d *Driver) Versions(ctx context.Context) (string, error) {
 	var daemon, qemu uint64
 	err := d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) (err error) {

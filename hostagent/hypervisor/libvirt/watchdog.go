@@ -6,13 +6,13 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// watchdogSlot is the watchdog's slot on the root bus, between the PCIe root ports and the SATA controllers. The device is
-// conventional PCI, so libvirt would otherwise add a bridge for it.
+// watchdogSlot is the watchdog's slot on the guest's main PCI bus; no other device uses it. The watchdog is a
+// conventional PCI device, not PCIe, so without a fixed slot libvirt would add a PCI bridge for it.
 const watchdogSlot uint = sataSlot
 
-// addWatchdog adds a timer that resets the guest unless the guest keeps restarting it. The timer is idle until the
-// guest starts it, and again after each reset. It counts only while the guest runs, and its state is part of a
-// migration and of saved memory.
+// addWatchdog adds a timer that resets the guest unless the guest keeps restarting the timer. The timer is idle until
+// the guest starts it, and again after each reset. It counts only while the guest runs, and QEMU preserves its state
+// when the guest is migrated or saved.
 func addWatchdog(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	if !spec.Watchdog {
 		return

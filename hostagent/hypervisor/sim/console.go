@@ -6,10 +6,11 @@ import (
 	"github.com/micacloud/mica/hostagent/storage/simdisk"
 )
 
-// maxLog limits the size of a simulated console's log, as virtlogd limits a real log. Users are never shown more than
-// this.
+// maxLog is the most bytes that a simulated console's log keeps. Users are never shown more than this of a real log
+// either.
 const maxLog = 64 << 10
 
+// bootText returns the text that a simulated guest prints on its console when it boots.
 func (h *Hypervisor) bootText(g *guest) string {
 	if h.opt.BootText != "" {
 		return h.opt.BootText

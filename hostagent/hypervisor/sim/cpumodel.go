@@ -16,8 +16,8 @@ func (h *Hypervisor) Processor(context.Context, hypervisor.Accel) (hypervisor.Pr
 	return h.opt.Processor, nil
 }
 
-// generations are the processors that simulated hosts can have, oldest first. Each lists a few of the features that it
-// introduced.
+// generations are the processors that simulated hosts can have, oldest first. Each has QEMU's name for the model, and a
+// few of the CPU features that the model introduced, separated by spaces.
 var generations = []struct{ model, features string }{
 	{"qemu64", "cx16 lm pni sse sse2"},
 	{"Nehalem", "lahf_lm popcnt sse4.1 sse4.2 ssse3"},
@@ -26,7 +26,8 @@ var generations = []struct{ model, features string }{
 	{"Icelake-Server", "avx512vbmi gfni vaes"},
 }
 
-// ProcessorNamed returns a simulated Intel processor, for Options. An empty name gives a host without CPU models.
+// ProcessorNamed returns the simulated Intel processor with the given model name, which also supports all older models.
+// An empty name gives a processor that reports no models.
 func ProcessorNamed(name string) (hypervisor.Processor, error) {
 	if name == "" {
 		return hypervisor.Processor{}, nil

@@ -38,22 +38,23 @@ func (h *Hypervisor) Crash(instance string) bool {
 	return h.withActiveGuest(instance, func(g *guest) { h.setState(g, hypervisor.Ended, hypervisor.EndCrashed) })
 }
 
-// PowerOff ends the guest from inside, as `poweroff` does.
+// PowerOff ends the guest from inside, as `poweroff` does. It reports whether the guest was running.
 func (h *Hypervisor) PowerOff(instance string) bool {
 	return h.withRunningGuest(instance, func(g *guest) { h.setState(g, hypervisor.Ended, hypervisor.EndPoweroff) })
 }
 
-// ShutDown shuts the guest down from the host without using Signal, as `virsh shutdown` does.
+// ShutDown simulates a shutdown by another program on the host, such as `virsh shutdown`. It reports whether the guest
+// was running.
 func (h *Hypervisor) ShutDown(instance string) bool {
 	return h.withRunningGuest(instance, func(g *guest) { h.setState(g, hypervisor.Ended, hypervisor.EndHostShutdown) })
 }
 
-// RebootItself reboots the guest from inside, as `reboot` does.
+// RebootItself reboots the guest from inside, as `reboot` does. It reports whether the guest was running.
 func (h *Hypervisor) RebootItself(instance string) bool {
 	return h.withRunningGuest(instance, h.recordReboot)
 }
 
-// Stall pauses the guest as when its disk is full.
+// Stall pauses the guest, as QEMU does when the host's storage is full. It reports whether the guest was running.
 func (h *Hypervisor) Stall(instance string) bool {
 	return h.withRunningGuest(instance, func(g *guest) {
 		g.Guest.Stalled = true
@@ -61,7 +62,7 @@ func (h *Hypervisor) Stall(instance string) bool {
 	})
 }
 
-// ForgetEndReasons forgets why ended guests ended, as a restarted libvirtd does.
+// ForgetEndReasons sets the reason of every ended guest to EndUnknown, as a restart of libvirtd does.
 func (h *Hypervisor) ForgetEndReasons() {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -73,7 +74,7 @@ func (h *Hypervisor) ForgetEndReasons() {
 	}
 }
 
-// WriteConsole appends text to a running guest's console log.
+// WriteConsole appends text to a running guest's console log. It reports whether the guest was running.
 func (h *Hypervisor) WriteConsole(instance, text string) bool {
 	return h.withRunningGuest(instance, func(g *guest) { h.writeConsole(g, text) })
 }

@@ -8,8 +8,8 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// hostDevicesOf returns the host devices that a guest starts with. The simulation lets two guests have the same device,
-// so that a test sees it if the layers above allow that.
+// hostDevicesOf returns the host's devices that are passed through to a guest at its start. The simulation does not
+// stop two guests from having the same device, so that tests notice if the calling code assigns a device twice.
 func hostDevicesOf(spec hypervisor.Spec) []hypervisor.AssignedDevice {
 	var out []hypervisor.AssignedDevice
 	for _, d := range spec.HostDevices {

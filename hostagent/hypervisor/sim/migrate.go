@@ -71,10 +71,11 @@ func (h *Hypervisor) transition(instance string, epoch int64, from, to hyperviso
 	return nil
 }
 
+// sentGuest is a guest that has been transferred to another host, and is still paused on this host.
 type sentGuest struct {
 	h        *Hypervisor
 	instance string
-	epoch    int64
+	epoch    int64 // the number of the instance's boot
 }
 
 // Release implements hypervisor.SentGuest.
@@ -109,10 +110,11 @@ func (h *Hypervisor) Receive(ctx context.Context, spec hypervisor.Spec, _ hyperv
 	return &incomingGuest{h: h, spec: spec}, nil
 }
 
+// incomingGuest is a guest that is migrating to this host.
 type incomingGuest struct {
 	h        *Hypervisor
 	spec     hypervisor.Spec
-	finished bool
+	finished bool // Finish has succeeded, so Close keeps the guest
 }
 
 // Answer implements hypervisor.IncomingGuest.

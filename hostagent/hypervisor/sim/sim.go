@@ -23,12 +23,12 @@ import (
 
 // Options say how the simulation behaves.
 type Options struct {
-	// Disk stores the guests, so that they survive a restart of this process as libvirt's do. If it is nil, they are
-	// only in memory.
+	// Disk is the simulated host's storage. It keeps the guests, so that they survive a restart of this process as real
+	// guests do. If it is nil, they are only in memory.
 	Disk *simdisk.Disk
 	// BootText is written to the console when a guest is resumed. Empty selects a default text.
 	BootText string
-	// Processor lists the CPU models that the host reports. See ProcessorNamed.
+	// Processor is the simulated host's processor, with the CPU models that it supports. ProcessorNamed creates one.
 	Processor hypervisor.Processor
 	// Now supplies the time of reboots. The default is time.Now.
 	Now func() time.Time
@@ -47,16 +47,17 @@ type Hypervisor struct {
 	opt Options
 
 	mu          sync.Mutex
-	guests      map[string]*guest // by instance
-	faults      map[string]*Fault
-	subscribers map[chan hypervisor.Event]struct{}
-	outageErr   error          // if set, every call returns it
-	starts      map[string]int // attempts to start, by instance; for Fault.StartTimes
+	guests      map[string]*guest                  // by instance
+	faults      map[string]*Fault                  // by instance; the key "" applies to all instances
+	subscribers map[chan hypervisor.Event]struct{} // the channels that Events has returned
+	outageErr   error                              // if set, every call returns it
+	starts      map[string]int                     // attempts to start, by instance; for Fault.StartTimes
 }
 
+// guest is a simulated virtual machine. It is stored as JSON in Options.Disk.
 type guest struct {
-	Spec  hypervisor.Spec
-	Guest hypervisor.Guest
+	Spec  hypervisor.Spec  // the configuration that it was started with
+	Guest hypervisor.Guest // its current state, as Observe reports it
 	// Shapes has the size and I/O limits that Plug last applied to each disk, by serial number.
 	Shapes map[string]hypervisor.Shape
 }
@@ -258,7 +259,7 @@ func (h *Hypervisor) Plug(ctx context.Context, instance string, epoch int64, d h
 	return nil
 }
 
-// guest returns the instance's guest of the epoch; the caller holds mu.
+// guest returns the instance's guest, and fails if that has another epoch (boot number). The caller holds mu.
 func (h *Hypervisor) guest(instance string, epoch int64) (*guest, error) {
 	g := h.guests[instance]
 	switch {
@@ -373,7 +374,8 @@ func (h *Hypervisor) Describe(ctx context.Context, instance string) (hypervisor.
 	return hypervisor.Description{Definition: string(b) + "\n", Commands: []string{"# simulated guest: it has no resources on the host"}}, nil
 }
 
-// checkAvailable returns an error if ctx has ended or Fail is in effect. The caller holds mu.
+// checkAvailable returns an error if ctx has ended, or during an outage that Hypervisor.Fail simulates. The caller
+// holds mu.
 func (h *Hypervisor) checkAvailable(ctx context.Context) error {
 	if err := ctx.Err(); err != nil {
 		return err
@@ -392,6 +394,7 @@ func (h *Hypervisor) setState(g *guest, s hypervisor.State, end hypervisor.End) 
 	h.report(g.Guest.Instance, strings.TrimSpace(s.String()+" "+string(end)))
 }
 
+// recordReboot counts a reboot, prints it on the guest's console and sends an event. The caller holds mu.
 func (h *Hypervisor) recordReboot(g *guest) {
 	g.Guest.Reboots++
 	g.Guest.LastReboot = h.opt.Now()

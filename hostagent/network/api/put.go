@@ -14,11 +14,12 @@ import (
 	"github.com/micacloud/mica/hostagent/network/dns"
 )
 
-// maxResponse limits the response to Put, which is at most an error message.
+// maxResponse is the most bytes that Server.Put reads of the API's response, which contains at most an error message.
 const maxResponse = 16 << 10
 
-// Put sends a small, unsigned request to the API for a guest that does not trust Mica's CA. The server sees an ordinary
-// connection from that guest.
+// Put sends a small, unsigned HTTPS PUT request to the API on behalf of the guest with the address from, and returns
+// the response. It serves guests that cannot make the request themselves, because they do not trust Mica's certificate
+// authority. The API server sees an ordinary connection from that guest.
 func (s *Server) Put(ctx context.Context, vpcID string, from netip.Addr, path string, body []byte) (status int, response []byte, err error) {
 	pem, err := s.cfg.Trust(ctx)
 	if err != nil {

@@ -18,7 +18,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Address is where guests find the API.
+// Address is the link-local address and port at which guests reach the cloud's API, in every VPC (virtual network).
 var Address = netip.MustParseAddrPort("169.254.169.254:443")
 
 const (
@@ -31,16 +31,18 @@ const (
 	openTimeout = 10 * time.Second
 )
 
-// Config is what a Server needs from its agent.
+// Config has the functions through which a Server uses the rest of the host agent.
 type Config struct {
-	// Boot returns the boot (one run of an instance) whose interface has the address in the VPC, or nil.
+	// FindBoot returns the boot (one run of an instance) of the guest that has the address ip in the VPC, or nil.
 	Boot func(vpcID string, ip netip.Addr) *agentpb.Boot
 	// InNamespace runs fn on a thread inside the VPC's network namespace. Sockets that fn creates stay in that
 	// namespace.
 	InNamespace func(vpcID string, fn func() error) error
-	// Visit opens the gRPC stream that carries one guest connection to a control plane server.
+	// OpenStream opens the gRPC stream that carries one guest connection to a control plane server. who identifies the
+	// guest.
 	Visit func(ctx context.Context, who *agentpb.Visitor) (agentpb.Control_VisitClient, error)
-	// Trust returns the certificates of the API's CAs in PEM, for Put.
+	// FetchCAs returns the certificates of the API's certificate authorities in PEM. Server.Put verifies the API with
+	// them.
 	Trust func(context.Context) ([]byte, error)
 	Log   *slog.Logger // nil is slog.Default()
 }
@@ -75,8 +77,9 @@ func (s *Server) siteOf(vpcID string) listenSite {
 	}
 }
 
-// ServeEndpoint is like Serve, but listens in the network namespace of a VPC endpoint's node. enter runs a function in
-// that namespace. Every client is accepted, because its packets have passed the endpoint's security groups.
+// ServeEndpoint is like Serve, but for a VPC endpoint, which offers the API at a private address of a VPC. nodeID
+// identifies the endpoint's network interface on this host, and enter runs a function in that interface's network
+// namespace. Every client is accepted, because its packets have passed the endpoint's firewall (security groups).
 func (s *Server) ServeEndpoint(ctx context.Context, nodeID string, enter func(fn func() error) error) error {
 	return s.serve(ctx, listenSite{
 		name: nodeID, address: netip.AddrPortFrom(netip.IPv4Unspecified(), Address.Port()), inNamespace: enter,
@@ -86,10 +89,10 @@ func (s *Server) ServeEndpoint(ctx context.Context, nodeID string, enter func(fn
 
 // listenSite is a network namespace and address where the Server listens: a VPC or a VPC endpoint.
 type listenSite struct {
-	name        string
+	name        string // the ID of the VPC or endpoint node, for logs and errors
 	address     netip.AddrPort
 	inNamespace func(fn func() error) error            // runs fn in the network namespace
-	identify    func(from netip.Addr) *agentpb.Visitor // identifies a client to the server; a nil result refuses it
+	identify    func(from netip.Addr) *agentpb.Visitor // names a client to the control plane; a nil result refuses the client
 }
 
 // serve accepts and relays connections until ctx ends or the listener fails.
@@ -210,7 +213,7 @@ func socketOptions(_, _ string, rc syscall.RawConn) error {
 // connLimiter counts the open connections of each address.
 type connLimiter struct {
 	mu   sync.Mutex
-	open map[netip.Addr]int
+	open map[netip.Addr]int // the number of connections, by client address
 }
 
 // acquire counts a new connection. It returns false if the address is at its limit.
@@ -228,6 +231,7 @@ func (p *connLimiter) acquire(a netip.Addr) bool {
 	return true
 }
 
+// release counts the end of a connection that acquire has admitted.
 func (p *connLimiter) release(a netip.Addr) {
 	p.mu.Lock()
 	defer p.mu.Unlock()

@@ -7,14 +7,14 @@ import (
 )
 
 const (
-	// HAProxy's weights for a normal target and for an anomalous target.
-	fullWeight    = 100
-	reducedWeight = 10
+	// HAProxy sends each target (backend server) a share of the requests in proportion to its weight.
+	fullWeight    = 100 // the weight of a normal target
+	reducedWeight = 10  // the weight of an anomalous target
 
-	// A target is anomalous if its share of failed requests exceeds that of the group's other targets by anomalyMargin.
+	// A target is anomalous if its share of failed requests exceeds that of its group's other targets by anomalyMargin.
 	anomalyMargin      = 0.2
-	anomalyMinRequests = 5
-	anomalyMinTargets  = 3 // as in ELB
+	anomalyMinRequests = 5 // the fewest requests that the target, and the others together, need for a comparison
+	anomalyMinTargets  = 3 // the fewest targets that a group needs for a comparison, as in AWS's load balancers
 )
 
 // mitigationCommands returns the HAProxy commands that reduce the weights of anomalous targets, given HAProxy's
@@ -23,7 +23,8 @@ const (
 func mitigationCommands(c configuration, before, now map[string]statRow) (commands []string) {
 	type outcome struct{ requests, failures float64 }
 	for _, group := range c.mitigated {
-		// Count each target's requests (stot) and failures: 5xx responses, connection errors and response errors.
+		// Count each target's requests and failures during the period. HAProxy's columns are pxname (the group), stot
+		// (requests), hrsp_5xx (5xx responses), econ (connection errors) and eresp (response errors).
 		targets, all := map[string]outcome{}, outcome{}
 		for name, s := range now {
 			if s["pxname"] != group || !c.servers[name].serves {

@@ -15,9 +15,12 @@ func (w *writer) preservesClientIP(g *agentpb.Balancer_TargetGroup) bool {
 	return g.KeepsClient && node.Is4()
 }
 
-// writeRelayRules sets a connection's destination to the address that the target must see as the source. HAProxy
-// connects to that address from the target's plan.RelayAddress, and the kernel then swaps source and destination.
-// Clients that came over IPv6 or PrivateLink appear with the node's own address.
+// writeRelayRules writes the HAProxy rules that let a group's targets see the client's address. HAProxy would need root
+// to connect from that address. So it connects *to* the client's address, *from* an address that encodes the target
+// (plan.RelayAddress). The kernel's NAT rules then make the target the destination, and the client the source.
+//
+// That works only for clients that connected to the load balancer's private IPv4 address, w.PrivateIp. Others, such as
+// IPv6 clients, appear to come from w.PrivateIp.
 func (w *writer) writeRelayRules(g *agentpb.Balancer_TargetGroup) {
 	if w.preservesClientIP(g) {
 		w.line(`  tcp-request content set-var(txn.source) ipv4(%[1]s)
@@ -41,14 +44,14 @@ func (w *writer) serverAddress(g *agentpb.Balancer_TargetGroup, t *agentpb.Balan
 		if t.SeesClient {
 			w.kernelRules.ClientIPTargets = append(w.kernelRules.ClientIPTargets, ip)
 		}
-	case owner != ip: // two public addresses that differ only in their first four bits
+	case owner != ip: // another public target has the same relay address, so connect directly
 		return to.String()
 	}
 	return fmt.Sprintf("0.0.0.0:%d source %s", to.Port(), relay) // 0.0.0.0 is the connection's destination
 }
 
-// recordClientIPUDP adds a UDP listener's port to the kernel's rules if its target group preserves the client's
-// address.
+// recordClientIPUDP adds a UDP listener's port to those for which the kernel leaves the client's source address
+// unchanged, if the listener's target group asks for that.
 func (w *writer) recordClientIPUDP(l *agentpb.Balancer_Listener) {
 	if slices.ContainsFunc(w.Groups, func(g *agentpb.Balancer_TargetGroup) bool { return g.Arn == defaultGroup(l) && w.preservesClientIP(g) }) {
 		w.kernelRules.ClientIPUDPPorts = append(w.kernelRules.ClientIPUDPPorts, uint16(l.Port))

@@ -19,37 +19,37 @@ import (
 )
 
 // configuration is the desired state of HAProxy and the kernel, derived from a load balancer and the health of its
-// targets.
+// targets, the servers to which it distributes requests.
 type configuration struct {
-	files       map[string][]byte // by file name
-	version     string            // a digest of everything except the servers; a change needs a reload
-	backends    []string
-	mitigated   []string           // the backends with anomaly mitigation
+	files       map[string][]byte  // the contents of HAProxy's files, by name
+	version     string             // a digest of everything except the targets; if it changes, HAProxy must reload
+	backends    []string           // the names of HAProxy's backends, one for each target group
+	mitigated   []string           // the backends that send fewer requests to targets with unusually many errors
 	servers     map[string]server  // by "backend/name"
 	kernelRules plan.BalancerRules // the traffic that the kernel forwards or translates
 }
 
 // server is a target in HAProxy's configuration.
 type server struct {
-	line              string // address and options
+	line              string // the address and options on its "server" line
 	serves            bool   // it receives new requests
-	usesCookie        bool   // sticky sessions select it by a cookie
+	usesCookie        bool   // a cookie keeps each client's requests on the same target
 	closesConnections bool   // its connections end when it stops serving
 }
 
-// maxConnections is the limit of one node. Each connection takes two file descriptors.
+// maxConnections is how many client connections one HAProxy accepts at a time. Each takes two file descriptors.
 const maxConnections = 8000
 
 // writer builds a configuration line by line.
 type writer struct {
-	configuration
-	*agentpb.Balancer
-	text   bytes.Buffer
-	digest hash.Hash
-	relays map[netip.Addr]netip.Addr // the target of each plan.RelayAddress
+	configuration                               // the result so far
+	*agentpb.Balancer                           // the load balancer to buildConfiguration
+	text              bytes.Buffer              // HAProxy's configuration file so far
+	digest            hash.Hash                 // becomes configuration.version
+	relays            map[netip.Addr]netip.Addr // the target that each stand-in source address (plan.RelayAddress) encodes
 }
 
-// line appends a line to the configuration file and includes it in the version digest.
+// writeLine appends a line to the configuration file and includes it in the version digest.
 func (w *writer) line(format string, args ...any) {
 	fmt.Fprintf(io.MultiWriter(&w.text, w.digest), format+"\n", args...)
 }
@@ -72,8 +72,8 @@ func intAttribute(attributes map[string]string, name string, fallback int) int {
 	return fallback
 }
 
-// quote escapes any text as a single word of the configuration, which HAProxy parses as root. All text from users must
-// pass through quote or go into a separate file.
+// quote escapes any text as a single word of the configuration. HAProxy parses the file as root, so to prevent
+// injection, all text from users must pass through quote or go into a separate file.
 func quote(s string) string {
 	var b strings.Builder
 	for _, c := range []byte(s) {
@@ -88,10 +88,11 @@ func quote(s string) string {
 
 func isHTTP(protocol string) bool { return strings.HasPrefix(protocol, "HTTP") }
 
-// backendName is HAProxy's name for a target group. It uses the hexadecimal ID at the end of the group's ARN.
+// backendName is HAProxy's name for a target group. It uses the hexadecimal ID at the end of the group's ARN (Amazon
+// Resource Name).
 func backendName(arn string) string { return "g" + path.Base(arn) }
 
-// configure builds the configuration of a load balancer, given the health of its targets.
+// buildConfiguration builds the configuration of a load balancer, given the health of its targets.
 func configure(b *agentpb.Balancer, health healthByTarget) configuration {
 	w := &writer{Balancer: b, digest: sha256.New(), configuration: configuration{files: map[string][]byte{}, servers: map[string]server{}}}
 	w.kernelRules.UDP, w.relays = map[uint16][]netip.AddrPort{}, map[netip.Addr]netip.Addr{}
@@ -101,8 +102,8 @@ func configure(b *agentpb.Balancer, health healthByTarget) configuration {
 		idle = defaultIdleTimeout
 	}
 
-	// Workers run as nobody (65534) in a chroot. With "expose-fd listeners", a new worker can take over the listening
-	// sockets.
+	// HAProxy's worker processes run as the user nobody (65534) in a chroot. With "expose-fd listeners", the new worker
+	// after a reload takes over the listening sockets.
 	w.line(`global
   chroot %s
   uid 65534
@@ -135,16 +136,17 @@ defaults
 	}
 	w.forwardInKernel()
 
-	// HAProxy reports its description in "show info", which reveals the version that it is running.
+	// Store the version as HAProxy's description. The command "show info" then tells which version HAProxy is running.
 	w.version = fmt.Sprintf("%.8x", w.digest.Sum(nil))
 	w.line("global\n  description %s", w.version)
 	w.files[configFile] = w.text.Bytes()
 	return w.configuration
 }
 
-// servingTargets returns the targets that get new requests: the healthy targets in the node's zone, or otherwise those
-// in other zones. If fewer targets are healthy than the group requires, it returns all targets, as ELB does. A broken
-// health check must not take down a working service.
+// servingTargets returns the targets that get new requests. It prefers the healthy targets that are not marked Far (in
+// another availability zone, with cross-zone balancing off). If fewer targets are healthy than the group requires, it
+// returns the unhealthy ones too, as AWS does, so that a broken health check cannot take down a working service.
+// Targets that are being removed (Draining) never get new requests.
 func servingTargets(g *agentpb.Balancer_TargetGroup, health healthByTarget) []*agentpb.Balancer_Target {
 	var near, far, all []*agentpb.Balancer_Target
 	for _, t := range g.Targets {
@@ -171,7 +173,8 @@ func servingTargets(g *agentpb.Balancer_TargetGroup, health healthByTarget) []*a
 	return far
 }
 
-// defaultGroup returns the ARN of the one target group of a network load balancer's listener.
+// defaultGroup returns the ARN of the target group to which a TCP, TLS or UDP listener forwards, or "" if it has none.
+// Such a listener has only one group.
 func defaultGroup(l *agentpb.Balancer_Listener) string {
 	if len(l.Routes) == 0 || len(l.Routes[len(l.Routes)-1].Forward) == 0 {
 		return ""
@@ -193,10 +196,10 @@ func (w *writer) addUDPListener(l *agentpb.Balancer_Listener, health healthByTar
 	}
 }
 
-// frontend writes the HAProxy frontend of a listener.
+// writeFrontend writes the HAProxy frontend of a listener: the section that accepts clients on the listener's port.
 func (w *writer) frontend(l *agentpb.Balancer_Listener) {
 	w.line("frontend port%d\n  bind :%[1]d%s", l.Port, w.tlsOptions(l))
-	if w.DualStack { // with its own socket for IPv6, IPv4 clients do not get mapped addresses
+	if w.DualStack { // a separate IPv6 socket keeps IPv4 clients from appearing as ::ffff:a.b.c.d
 		w.line("  bind :::%d v6only%s", l.Port, w.tlsOptions(l))
 	}
 
@@ -215,7 +218,8 @@ func (w *writer) frontend(l *agentpb.Balancer_Listener) {
 // maxIdleTimeout is the longest idle timeout of a TCP listener, in seconds.
 const maxIdleTimeout = 6000
 
-// idleTimeout returns a TCP listener's own timeout in seconds, or 0 if it has the default.
+// idleTimeout returns the seconds after which a TCP listener closes an idle connection, or 0 if the listener does not
+// set that.
 func idleTimeout(l *agentpb.Balancer_Listener) int {
 	if !strings.HasPrefix(l.Protocol, "TCP") {
 		return 0
@@ -229,7 +233,7 @@ func (w *writer) tlsOptions(l *agentpb.Balancer_Listener) string {
 		return ""
 	}
 
-	var list []byte // certificates go into a list file, because a line has room for only a few
+	var list []byte // the certificates' file names go into a list file, because a "bind" line has room for only a few
 	for _, c := range l.Certificates {
 		list = fmt.Appendln(list, w.addFile(c, ".pem"))
 	}
@@ -242,7 +246,8 @@ func (w *writer) tlsOptions(l *agentpb.Balancer_Listener) string {
 		out += " ssl-min-ver TLSv1.3"
 	}
 
-	// Mutual TLS. In passthrough mode, the target verifies the client's certificate.
+	// With mutual TLS, the client presents a certificate too. In passthrough mode, HAProxy accepts any certificate and
+	// leaves the verification to the target.
 	switch {
 	case l.Mutual == "passthrough" && len(l.Certificates) > 0: // HAProxy requires a CA file, but its content does not matter
 		out += " verify optional ca-ignore-err all crt-ignore-err all no-ca-names ca-file " + w.addFile(l.Certificates[0], ".pem")
@@ -267,7 +272,7 @@ func (w *writer) tlsOptions(l *agentpb.Balancer_Listener) string {
 	return out
 }
 
-// backend writes the HAProxy backend of a target group, with one server for each target.
+// writeBackend writes the HAProxy backend of a target group: the section that lists each target as a server.
 func (w *writer) backend(g *agentpb.Balancer_TargetGroup, health healthByTarget) {
 	name, options := backendName(g.Arn), serverOptions(g)
 	w.backends = append(w.backends, name)
@@ -278,11 +283,13 @@ func (w *writer) backend(g *agentpb.Balancer_TargetGroup, health healthByTarget)
 		w.line("  mode http")
 	}
 	if slices.ContainsFunc(w.Listeners, func(l *agentpb.Balancer_Listener) bool { return idleTimeout(l) > 0 && defaultGroup(l) == g.Arn }) {
-		w.line("  timeout tunnel 0\n  timeout server %ds", maxIdleTimeout) // listeners can share the group, so their timeouts decide
+		// Use the longest timeout here, so that each listener's own timeout applies.
+		w.line("  timeout tunnel 0\n  timeout server %ds", maxIdleTimeout)
 	}
 	if g.Attributes["load_balancing.algorithm.anomaly_mitigation"] == "on" {
 		w.mitigated = append(w.mitigated, name)
-		w.line("  # anomaly mitigation") // turning it off causes a reload, which restores the weights
+		// This line changes the version, so turning mitigation off causes a reload, which restores the weights.
+		w.line("  # anomaly mitigation")
 	}
 
 	switch cookie := g.Attributes["stickiness.app_cookie.cookie_name"]; {
@@ -299,7 +306,8 @@ func (w *writer) backend(g *agentpb.Balancer_TargetGroup, health healthByTarget)
 	w.writeRelayRules(g)
 	w.line("  balance %s", cmp.Or(algorithm, "roundrobin"))
 
-	// The server lines bypass the digest, because runtime commands change servers without a reload.
+	// The server lines are left out of the version digest, because commands to the running HAProxy change servers
+	// without a reload.
 	serves := servingTargets(g, health)
 	for _, t := range g.Targets {
 		to, err := netip.ParseAddrPort(t.Address)
@@ -313,16 +321,17 @@ func (w *writer) backend(g *agentpb.Balancer_TargetGroup, health healthByTarget)
 	}
 }
 
-// serverName is HAProxy's name of a target. A name cannot contain brackets.
+// serverName is HAProxy's name of a target. It omits the brackets around an IPv6 address, which HAProxy forbids in
+// names.
 func serverName(target netip.AddrPort) string { return fmt.Sprint(target.Addr(), ":", target.Port()) }
 
 // serverOptions returns the options that all of a group's "server" lines share.
 func serverOptions(g *agentpb.Balancer_TargetGroup) string {
-	out := fmt.Sprint(" weight ", fullWeight) // slow start rises to it in steps of one
+	out := fmt.Sprint(" weight ", fullWeight) // large, so that slow start can raise a new target's weight in small steps
 
 	secure, h2 := g.Protocol == "HTTPS" || g.Protocol == "TLS", g.Version == "HTTP2" || g.Version == "GRPC"
 	if secure {
-		out += " ssl verify none" // like ELB, do not verify the target's certificate
+		out += " ssl verify none" // like AWS's load balancers, do not verify the target's certificate
 	}
 	if h2 && secure {
 		out += " alpn h2"

@@ -14,8 +14,9 @@ import (
 // defaultIdleTimeout is the idle timeout of a network load balancer's listeners, in seconds.
 const defaultIdleTimeout = 350
 
-// forwardInKernel records which TCP listeners the kernel forwards. It must run after the backends are written. It lists
-// a group even if HAProxy serves it now, because the kernel may still have older connections to its targets.
+// forwardInKernel decides which TCP listeners the kernel forwards by NAT, bypassing HAProxy, and records them in
+// w.kernelRules. It reads w.servers, so it must run after writeBackend. It lists a target group even if HAProxy serves
+// it now, because the kernel may still have older connections to its targets.
 func (w *writer) forwardInKernel() {
 	timeout := func(l *agentpb.Balancer_Listener) int { return cmp.Or(idleTimeout(l), defaultIdleTimeout) }
 	for _, l := range w.Listeners {
@@ -28,7 +29,8 @@ func (w *writer) forwardInKernel() {
 		}
 		group := w.tcpGroup(g)
 		for _, l := range w.Listeners {
-			plain := strings.HasPrefix(l.Protocol, "TCP") && timeout(l) == w.kernelRules.IdleSeconds // the kernel has one timeout for a node
+			// The kernel has one idle timeout for all listeners.
+			plain := strings.HasPrefix(l.Protocol, "TCP") && timeout(l) == w.kernelRules.IdleSeconds
 			if plain && defaultGroup(l) == g.Arn && len(group.Serving) > 0 && !w.needsProxy(g) {
 				group.Ports = append(group.Ports, uint16(l.Port))
 			}
@@ -43,7 +45,8 @@ func (w *writer) needsProxy(g *agentpb.Balancer_TargetGroup) bool {
 		w.enabled("access_logs.s3.enabled")
 }
 
-// tcpGroup returns a group's IPv4 targets for the kernel's rules. Each has the same state as its HAProxy server.
+// tcpGroup returns a target group's IPv4 targets for the kernel's rules: those that get new connections, and those that
+// may keep their open connections. Both follow the targets' state in HAProxy's configuration.
 func (w *writer) tcpGroup(g *agentpb.Balancer_TargetGroup) plan.TCPGroup {
 	group := plan.TCPGroup{Name: backendName(g.Arn), KeepsClient: w.preservesClientIP(g)}
 	for _, t := range g.Targets {

@@ -18,13 +18,14 @@ import (
 	"github.com/micacloud/mica/internal/child/systemd"
 )
 
-// File names in a node's directory, which is HAProxy's working directory.
+// A node is the HAProxy that serves one load balancer on this host. These are the files in its working directory, and a
+// limit for its log.
 const (
 	configFile   = "haproxy.cfg"
-	masterSocket = "master.sock"
-	chrootDir    = child.Jail // the workers' chroot
-	logSocket    = "log.sock"
-	maxLogLine   = 8192
+	masterSocket = "master.sock" // the socket on which HAProxy's master process accepts commands
+	chrootDir    = child.Jail    // the directory to which HAProxy's worker processes are confined
+	logSocket    = "log.sock"    // the socket in chrootDir to which the workers send their access log
+	maxLogLine   = 8192          // in bytes
 )
 
 // Installed reports whether this host has HAProxy.
@@ -36,7 +37,7 @@ func Installed() bool {
 // Dir returns the directory of the load balancer node with the given network interface ID.
 func Dir(runDir, eni string) string { return filepath.Join(runDir, "balancers", eni) }
 
-// Sweep stops the nodes for which keep returns false, and removes their files.
+// Sweep stops the load balancer nodes for whose network interface ID keep returns false, and removes their files.
 func Sweep(runDir string, keep func(eni string) bool) error {
 	return child.Sweep(Dir(runDir, ""), 0, keep)
 }
@@ -44,11 +45,12 @@ func Sweep(runDir string, keep func(eni string) bool) error {
 // haproxy controls one HAProxy master process, identified by its working directory. The master's workers exit with it.
 type haproxy struct{ child.Daemon }
 
+// haproxyIn returns the controller of the HAProxy whose working directory is dir. It starts nothing.
 func haproxyIn(dir string) haproxy {
 	return haproxy{child.Daemon{Description: "load balancer node", Dir: dir}}
 }
 
-// start leaves HAProxy running in the calling thread's network namespace.
+// start starts HAProxy as a daemon in the calling thread's network namespace.
 func (h haproxy) start(ctx context.Context, host systemd.Host) error {
 	// -W selects master-worker mode, -D runs HAProxy as a daemon, and -S opens the master's command socket.
 	c, err := h.Command(ctx, host, "haproxy", "-W", "-D", "-f", configFile, "-p", child.PIDFile, "-S", "unix@"+masterSocket)
@@ -58,7 +60,7 @@ func (h haproxy) start(ctx context.Context, host systemd.Host) error {
 	return h.run(c)
 }
 
-// run runs an HAProxy command, and adds HAProxy's alerts to its error.
+// run runs the haproxy program. If that fails, the error includes the alerts that it printed.
 func (h haproxy) run(c *exec.Cmd) error {
 	if err := h.Run(c); err != nil {
 		log := h.Read(child.LogFile)
@@ -132,8 +134,8 @@ func (h haproxy) query(command string) (string, error) {
 	return strings.TrimSpace(string(text)), err
 }
 
-// execute runs commands in the current worker, and returns the last refusal. It ignores a refused "del": a server that
-// still has connections cannot be deleted, and the next update tries again.
+// execute runs commands in the current worker, and returns an error for the last command that HAProxy refused. It
+// ignores a refused "del": a server that still has connections cannot be deleted, and the next update tries again.
 func (h haproxy) execute(commands []string) (refused error) {
 	for _, c := range commands {
 		answer, err := h.query("@1 " + c)
@@ -150,14 +152,17 @@ func (h haproxy) execute(commands []string) (refused error) {
 // statRow is one row of HAProxy's statistics, by column name.
 type statRow map[string]string
 
+// isServer reports whether the row describes one target, and not the totals of a frontend or backend.
 func (s statRow) isServer() bool { return s["type"] == "2" }
 
+// number returns the numeric value in a column.
 func (s statRow) number(column string) float64 {
 	n, _ := strconv.ParseFloat(s[column], 64) // an empty column counts as zero
 	return n
 }
 
-// stats returns all rows, keyed by "proxy/server". A proxy's totals are in the pseudo-servers FRONTEND and BACKEND.
+// stats returns all rows of HAProxy's statistics. A target's key is "backend/server". The totals of a frontend or
+// backend have the keys "name/FRONTEND" and "name/BACKEND".
 func (h haproxy) stats() (map[string]statRow, error) {
 	text, err := h.query("@1 show stat")
 	if err != nil {

@@ -24,7 +24,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// The health states of a target, with ELB's names.
+// The health states of a target (a server behind the load balancer), with AWS's names. A target is initial until its
+// first checks have decided.
 const initial, healthy, unhealthy = "initial", "healthy", "unhealthy"
 
 // unhealthyDraining is the state of an unhealthy target that keeps its connections for its group's draining interval.
@@ -35,8 +36,8 @@ func terminatesUnhealthy(g *agentpb.Balancer_TargetGroup) bool {
 	return g.Attributes["target_health_state.unhealthy.connection_termination.enabled"] != "false"
 }
 
-// drainingInterval is how long an unhealthy target keeps its connections. It applies only if connection termination is
-// off.
+// drainingInterval returns how long a group's targets keep their connections after they become unhealthy. It is 0 if
+// the group closes them at once.
 func drainingInterval(g *agentpb.Balancer_TargetGroup) time.Duration {
 	if terminatesUnhealthy(g) {
 		return 0
@@ -44,7 +45,8 @@ func drainingInterval(g *agentpb.Balancer_TargetGroup) time.Duration {
 	return time.Duration(intAttribute(g.Attributes, "target_health_state.unhealthy.draining_interval_seconds", 0)) * time.Second
 }
 
-// endsConnections reports whether a group's targets lose their connections when they reach the state unhealthy.
+// endsConnections reports whether a group closes the connections of an unhealthy target, either at once or after the
+// draining interval.
 func endsConnections(g *agentpb.Balancer_TargetGroup) bool {
 	return !isHTTP(g.Protocol) && (terminatesUnhealthy(g) || drainingInterval(g) > 0)
 }
@@ -57,13 +59,13 @@ type healthByTarget = map[string]*targetHealth
 
 // checker runs the periodic health checks of one target.
 type checker struct {
-	group  *agentpb.Balancer_TargetGroup
-	stop   context.CancelFunc
-	result atomic.Pointer[targetHealth]
+	group  *agentpb.Balancer_TargetGroup // the target's group, with the settings of the checks
+	stop   context.CancelFunc            // ends the checks
+	result atomic.Pointer[targetHealth]  // the target's current health
 }
 
-// syncCheckers starts and stops checkers so that each target has one, and returns the targets' current health. Draining
-// targets are not checked.
+// syncCheckers starts and stops checkers so that each target has one, and returns the targets' current health. Targets
+// that are being removed from their group (Draining) are not checked.
 func (n *node) syncCheckers(ctx context.Context, b *agentpb.Balancer) healthByTarget {
 	out, before := healthByTarget{}, n.checkers
 	n.checkers = map[string]*checker{}
@@ -90,8 +92,8 @@ func (n *node) syncCheckers(ctx context.Context, b *agentpb.Balancer) healthByTa
 	return out
 }
 
-// startChecker starts a goroutine that checks a target. The state changes only after the group's threshold of
-// consecutive results, except that a new target is healthy after one success.
+// startChecker starts a goroutine that checks a target periodically. The target's state changes only after as many
+// consecutive failures or successes as the group requires, except that a new target is healthy after one success.
 func (n *node) startChecker(ctx context.Context, g *agentpb.Balancer_TargetGroup, t *agentpb.Balancer_Target) *checker {
 	c := &checker{group: g}
 	ctx, c.stop = context.WithCancel(ctx)
@@ -144,7 +146,7 @@ func (n *node) startChecker(ctx context.Context, g *agentpb.Balancer_TargetGroup
 	return c
 }
 
-// probe checks a target once, from the node's address.
+// probe checks the target at address once, and returns the result of that one check.
 func (n *node) probe(ctx context.Context, g *agentpb.Balancer_TargetGroup, address string) *targetHealth {
 	ctx, cancel := context.WithTimeout(ctx, time.Duration(g.Check.TimeoutMs)*time.Millisecond)
 	defer cancel()
@@ -155,7 +157,8 @@ func (n *node) probe(ctx context.Context, g *agentpb.Balancer_TargetGroup, addre
 	if err == nil {
 		defer conn.Close()
 		if g.Attributes["proxy_protocol_v2.enabled"] == "true" {
-			// A PROXY protocol v2 header without a client address.
+			// The target expects each connection to begin with a PROXY protocol header, which normally carries the
+			// client's address. This header says that there is no client.
 			_, err = io.WriteString(conn, "\r\n\r\n\x00\r\nQUIT\n\x20\x00\x00\x00")
 		}
 	}
@@ -176,8 +179,9 @@ func (n *node) probe(ctx context.Context, g *agentpb.Balancer_TargetGroup, addre
 	return &targetHealth{State: unhealthy, Reason: "Target.FailedHealthChecks", Text: "Health checks failed"}
 }
 
-// dial connects from the node's network namespace. It enters the namespace only to create the socket, because waiting
-// there would block one thread for each unresponsive target.
+// dial connects to a target from the load balancer's network namespace. It enters the namespace only to create the
+// socket. A goroutine is locked to its thread while inside, so connecting there would block one thread for each
+// unresponsive target.
 func (n *node) dial(ctx context.Context, to netip.AddrPort) (net.Conn, error) {
 	family := syscall.AF_INET
 	if to.Addr().Is6() {
@@ -203,8 +207,9 @@ func (n *node) dial(ctx context.Context, to netip.AddrPort) (net.Conn, error) {
 // requestStatus sends the health check request over conn, and returns the target's HTTP or gRPC status code.
 func requestStatus(ctx context.Context, conn net.Conn, g *agentpb.Balancer_TargetGroup) (int, error) {
 	t := &http.Transport{
-		DialContext:     func(context.Context, string, string) (net.Conn, error) { return conn, nil },
-		TLSClientConfig: &tls.Config{InsecureSkipVerify: true}, // like ELB, do not verify the target's certificate
+		DialContext: func(context.Context, string, string) (net.Conn, error) { return conn, nil },
+		// Like AWS's load balancers, do not verify the target's certificate.
+		TLSClientConfig: &tls.Config{InsecureSkipVerify: true},
 		Protocols:       new(http.Protocols), DisableKeepAlives: true, MaxResponseHeaderBytes: 64 << 10,
 	}
 	h2 := g.Version == "HTTP2" || g.Version == "GRPC"
