@@ -13,7 +13,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// The folders of a node's logs.
+// The folders on the host that hold each kind of load balancer log.
 const (
 	accessLogs      = "access-logs"
 	connectionLogs  = "connection-logs"
@@ -21,15 +21,17 @@ const (
 )
 
 const (
-	logTime = "%[date,utime(%FT%TZ)]"
-	// A frontend has only one log format, so with connection logs one line carries two entries. It consists of one of
-	// these prefixes, the connection log's entry, a tab, and the access log's entry if there is one.
+	logTime = "%[date,utime(%FT%TZ)]" // an HAProxy log format expression for the current time, in UTC
+	// These prefixes begin an HAProxy log line if connection logs are on, and tell whether the request
+	// was the first on its connection. HAProxy has only one log format per listener, so such a line carries two
+	// entries: after the prefix come the connection log's entry, a tab, and the access log's entry if there is one.
 	firstRequest, laterRequest = "connection=1 ", "connection=- "
 )
 
+// logEntry is one line of a log, and the folder of the log that it belongs to.
 type logEntry struct{ folder, line string }
 
-// logs writes the log settings of a frontend.
+// logSettings writes the lines of HAProxy's configuration that turn on a listener's access log and connection log.
 func (w *writer) logs(l *agentpb.Balancer_Listener) {
 	access, connections := w.enabled("access_logs.s3.enabled"), w.enabled("connection_logs.s3.enabled")
 	if !access && !connections {
@@ -46,7 +48,7 @@ func (w *writer) logs(l *agentpb.Balancer_Listener) {
 		format = start + "%TR %Tr %Td %ST %U %B %{+Q,+E}r %{+Q,+E}[capture.req.hdr(0)]"
 	}
 
-	// Only the first request of a connection is marked, so that each connection is logged once.
+	// Only a connection's first request sets the variable txn.first, so that each connection is logged once.
 	if connections {
 		w.line("  http-request set-var(txn.first) int(1) if !{ var(sess.logged) -m found }\n  http-request set-var(sess.logged) int(1)")
 		format = logTime + ` %ci:%cp %fp %sslv %sslc %{+Q}[ssl_c_s_dn(,0,rfc2253),json] %{+Q}[fc_err_str]` + "\t" + format
@@ -71,8 +73,8 @@ func logEntries(line string) (out []logEntry) {
 	return out
 }
 
-// logHealthCheck records one check, if the load balancer has health check logs. It drops the entry if the queue is
-// full.
+// logHealthCheck logs the result f of a health check of the target at address, if the load balancer has health check
+// logs. It drops the entry if the queue is full.
 func (n *node) logHealthCheck(g *agentpb.Balancer_TargetGroup, address string, f *targetHealth, began time.Time) {
 	if !n.logsChecks.Load() {
 		return
@@ -95,7 +97,7 @@ func (n *node) logHealthCheck(g *agentpb.Balancer_TargetGroup, address string, f
 func (n *node) startLogs(ctx context.Context) error {
 	var conn net.PacketConn
 	err := n.proxy.At(filepath.Join(chrootDir, logSocket), func(path string) (err error) {
-		_ = os.Remove(path) // left by the previous agent
+		_ = os.Remove(path) // a socket file can remain from before the host agent restarted
 		if conn, err = net.ListenPacket("unixgram", path); err == nil {
 			context.AfterFunc(ctx, func() { conn.Close() })
 			err = os.Chmod(path, 0o666)

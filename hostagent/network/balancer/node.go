@@ -1,5 +1,6 @@
-// Package balancer runs one node of a load balancer: HAProxy in the node's network namespace, and the health checks that
-// decide which targets it uses. See DESIGN.md.
+// Package balancer runs one node of a load balancer. A node is the part of a load balancer that serves one subnet: an
+// HAProxy process in a separate network namespace, and the health checks that decide which targets HAProxy uses. See
+// DESIGN.md.
 package balancer
 
 import (
@@ -23,7 +24,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Config connects a node with its host.
+// Config holds what a load balancer node needs from the host agent.
 type Config struct {
 	ID  string // the node's ID
 	Dir string // for HAProxy's files
@@ -32,19 +33,19 @@ type Config struct {
 	Wanted func() *agentpb.Balancer
 	// InNamespace calls a function in the node's network namespace.
 	InNamespace    func(func() error) error
-	SetKernelRules func(plan.BalancerRules) error        // sets the kernel's forwarding rules for the targets
-	KernelCounters func() (plan.BalancerCounters, error) // reads the counters of those rules
-	Report         func(*agentpb.NodeStatus)             // sends the node's status to the control plane
-	Measured       func(*agentpb.Measurement)            // sends metrics to the control plane
-	WriteLog       func(folder string, lines []string) error
+	SetKernelRules func(plan.BalancerRules) error            // sets the kernel's forwarding rules for the targets
+	KernelCounters func() (plan.BalancerCounters, error)     // reads the counters of those rules
+	Report         func(*agentpb.NodeStatus)                 // sends the node's status to the control plane
+	Measured       func(*agentpb.Measurement)                // sends metrics to the control plane
+	WriteLog       func(folder string, lines []string) error // appends lines to the log in a folder such as "access-logs"
 	Log            *slog.Logger
 }
 
 const (
 	// pollInterval is how often a node checks whether its specification has changed and whether HAProxy is running.
 	pollInterval = 200 * time.Millisecond
-	// resyncPeriod is how often a node compares HAProxy with the specification even if nothing changed, and reads the
-	// counters.
+	// resyncPeriod is how often a node compares HAProxy with the specification even if nothing changed, and reports its
+	// traffic metrics.
 	resyncPeriod = 10 * time.Second
 )
 
@@ -52,16 +53,17 @@ const (
 type node struct {
 	Config
 	proxy    haproxy
-	checkers map[string]*checker // by target ID
-	peers    map[string]*peer    // by host ID
-	changed  atomic.Bool         // a checker or a peer has a new result
-	running  sync.WaitGroup
-	traffic  traffic
+	checkers map[string]*checker // the targets' health checkers, by target ID
+	peers    map[string]*peer    // the hosts of the load balancer's other nodes, by host ID
+	changed  atomic.Bool         // the health of a target or of a peer host has changed
+	running  sync.WaitGroup      // the node's background goroutines
+	traffic  traffic             // the traffic since the last report of metrics
 
 	logQueue   chan logEntry // log entries that wait for flushLogs
 	logsChecks atomic.Bool   // health check logs are on
 
-	// baseline has HAProxy's statistics at baselineAt, when anomaly mitigation last ran.
+	// baseline holds HAProxy's statistics from the time baselineAt. They are compared with the next statistics to find
+	// targets that fail unusually often, which then get fewer requests (ELB's "anomaly mitigation").
 	baseline   map[string]statRow
 	baselineAt time.Time
 }
@@ -125,7 +127,7 @@ func (n *node) apply(ctx context.Context, b *agentpb.Balancer, health healthByTa
 	if !want.kernelRules.Empty() {
 		if counted, err := n.KernelCounters(); err == nil {
 			n.traffic.readKernel(counted, want.kernelRules.TCP)
-		} else if ctx.Err() == nil { // the next reading will include this traffic
+		} else if ctx.Err() == nil { // a warning suffices, because the next reading includes the missed traffic
 			n.Log.Warn("cannot read the traffic counters of a load balancer node", "node", n.ID, "err", err)
 		}
 	}
@@ -146,8 +148,9 @@ func (n *node) apply(ctx context.Context, b *agentpb.Balancer, health healthByTa
 	return errors.Join(err, spreadErr)
 }
 
-// update changes targets with runtime commands, and everything else with a reload. If HAProxy refuses a new
-// configuration, targets are still enabled and disabled according to their health.
+// update gives a running HAProxy the wanted configuration. It changes targets with commands on HAProxy's control socket
+// (runtime commands), and everything else with a reload. If HAProxy refuses the reload, targets are still enabled and
+// disabled according to their health.
 func (n *node) update(ctx context.Context, want configuration) error {
 	stats, err := n.proxy.stats()
 	if err != nil {
@@ -175,7 +178,7 @@ func (n *node) update(ctx context.Context, want configuration) error {
 // inOwnNamespace reports whether a process runs in the node's network namespace. It returns true if that is unknown.
 func (n *node) inOwnNamespace(pid int) bool {
 	same := true
-	_ = n.InNamespace(func() error { // without the namespace, a new process could not start either
+	_ = n.InNamespace(func() error { // an error means that the namespace is missing, so restarting HAProxy would not help
 		ours, _ := os.Readlink("/proc/thread-self/ns/net")
 		its, err := os.Readlink(fmt.Sprintf("/proc/%d/ns/net", pid))
 		same = err != nil || ours == its
@@ -184,8 +187,8 @@ func (n *node) inOwnNamespace(pid int) bool {
 	return same
 }
 
-// serverCommands returns the runtime commands that turn HAProxy's servers into the wanted servers. New servers are
-// enabled before old servers are disabled.
+// serverCommands returns the runtime commands that change HAProxy's servers (its term for targets) from those in stats
+// to those in c. New servers are enabled before old servers are disabled.
 func serverCommands(c configuration, stats map[string]statRow) []string {
 	want := c.servers
 	var enable, disable []string
@@ -193,7 +196,7 @@ func serverCommands(c configuration, stats map[string]statRow) []string {
 		s, have := want[name], stats[name]
 		if have == nil {
 			enable = append(enable, "add server "+name+" "+s.line) // a new server starts in maintenance mode
-			if s.usesCookie {                                      // only this command gives the new server a cookie
+			if s.usesCookie {                                      // the next command creates the cookie that ties a client to the new server
 				enable = append(enable, "enable dynamic-cookie backend "+path.Dir(name))
 			}
 		}
@@ -201,11 +204,13 @@ func serverCommands(c configuration, stats map[string]statRow) []string {
 		case s.serves && !serves:
 			enable = append(enable, "set server "+name+" state ready")
 		case !s.serves && serves:
-			disable = append(disable, "set server "+name+" state maint") // "drain" would keep sticky clients
+			// In the state "drain", clients with a session cookie would still reach the server.
+			disable = append(disable, "set server "+name+" state maint")
 			if s.closesConnections {
 				disable = append(disable, "shutdown sessions server "+name)
 			}
-		case !s.serves && s.closesConnections && have.number("scur") > 0: // its draining interval has ended
+		// A disabled server still has connections (scur), and their time to finish is over.
+		case !s.serves && s.closesConnections && have.number("scur") > 0:
 			disable = append(disable, "shutdown sessions server "+name)
 		}
 	}

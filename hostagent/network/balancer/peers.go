@@ -13,17 +13,19 @@ import (
 	"github.com/micacloud/mica/internal/base/backoff"
 )
 
-// A peer is unresponsive if it has answered before and then misses maxMissedProbes probes in a row.
+// A peer host is probed every peerProbeInterval. It is unresponsive if it has answered before and then misses
+// maxMissedProbes probes in a row.
 const peerProbeInterval, maxMissedProbes = 300 * time.Millisecond, 4
 
 // peer is a host that runs another node of the same load balancer.
 type peer struct {
-	address      string
-	stop         context.CancelFunc
+	address      string             // the IP address and port that are probed
+	stop         context.CancelFunc // ends the probing
 	unresponsive atomic.Bool
 }
 
-// watchPeers keeps one probe running for each host of the other nodes, and returns the IDs of the unresponsive hosts.
+// watchPeers keeps one probe running for each of hosts, which maps host IDs to addresses. It returns the IDs of the
+// unresponsive hosts.
 func (n *node) watchPeers(ctx context.Context, hosts map[string]string) (silent []string) {
 	for id, p := range n.peers {
 		if hosts[id] != p.address { // the host is gone, or has moved to another address
@@ -45,9 +47,10 @@ func (n *node) watchPeers(ctx context.Context, hosts map[string]string) (silent 
 	return silent
 }
 
-// probePeer repeatedly opens a TCP connection to a host's tunnel port. The tunnels use UDP, so the host's kernel
-// refuses the connection. That refusal proves that the host is alive, even while its agent restarts. If a firewall
-// drops the probes, no peer ever answers, and a dead host's nodes move only when its lease expires.
+// probePeer repeatedly opens a TCP connection to address, the port of a host's network tunnels. The tunnels use UDP, so
+// that host's kernel refuses the connection. The refusal proves that the host is alive, even while its agent restarts.
+// If a firewall drops all probes, no peer counts as unresponsive, and a dead host's load balancer nodes are replaced
+// only when the control plane itself notices the failure.
 func (n *node) probePeer(ctx context.Context, p *peer, address string) {
 	for answered, missed := false, 0; ; {
 		next := time.Now().Add(peerProbeInterval)

@@ -18,8 +18,8 @@ const (
 	scratchHeader = "x-mica-rewrite"
 )
 
-// conditions writes the ACLs (HAProxy's named conditions) of route n, and returns the "if" clause under which the route
-// applies.
+// conditions writes the ACLs (HAProxy's named conditions) of r, a listener's routing rule number n. It returns the "if"
+// clause under which the rule applies.
 func (w *writer) conditions(n int, r *agentpb.Balancer_Route) string {
 	when := "if " + unrouted
 	var regexes []*agentpb.Balancer_Condition
@@ -46,13 +46,14 @@ func (w *writer) conditions(n int, r *agentpb.Balancer_Route) string {
 		acls += " " + acl
 	}
 
-	// The variable keeps the result, so that expressions run only once and a rewrite cannot change the route.
+	// Store the number of the matching rule in txn.rule. The regular expressions then run only once, and a rewritten
+	// request cannot stop matching its rule.
 	w.line("  http-request set-var(txn.rule) int(%d) %s%s", n, when, acls)
 	return fmt.Sprintf("if %s { var(txn.rule) -m int %d }", unrouted, n)
 }
 
-// regexCondition defines an ACL that matches regular expressions. It also rejects the requests for which a match would
-// exceed the regular expression engine's step limit.
+// regexCondition defines an ACL that is true if one of c's regular expressions matches. It also rejects requests that
+// satisfy the "if" clause when, but for which matching would exceed the regular expression engine's step limit.
 func (w *writer) regexCondition(acl string, c *agentpb.Balancer_Condition, when string) {
 	samples := []string{"path"}
 	switch c.Field {
@@ -86,26 +87,28 @@ func (w *writer) fail(status int, when string) {
 	w.line("  http-request return status %d %s", status, when)
 }
 
-// failAtLimit answers with status 500 if matching a sample exceeds the step limit. HAProxy reports that as a mismatch,
-// so the pattern p.Finishes detects it.
+// failAtLimit writes a rule that answers with status 500 if matching p against a sample (HAProxy's term for a value
+// from the request) exceeds the step limit. HAProxy cannot tell that case from a mismatch. The rule therefore tests
+// p.Finishes, a pattern that always matches unless the limit is reached.
 func (w *writer) failAtLimit(sample string, p ruleregex.Pattern, when string) {
 	w.fail(http.StatusInternalServerError, fmt.Sprintf("%s { %s -m found } !{ %[2]s -m reg %s }", when, sample, quote(p.Finishes)))
 }
 
-// rewriteTarget is the part of a request that a transform changes.
+// rewriteTarget describes a part of a request that a routing rule can rewrite.
 type rewriteTarget struct {
 	sample, action string // how HAProxy reads and sets the part
-	valid          string // an expression that the result must match
+	valid          string // a regular expression that the rewritten value must match
 	ignoreCase     bool
 }
 
 var (
+	// The Host header.
 	hostTarget = rewriteTarget{"req.hdr(host),host_only", "set-header host", `^[a-zA-Z0-9._-]+(:[0-9]+)?$`, true}
-	urlTarget  = rewriteTarget{"pathq", "set-pathq", `^/[^#]*$`, false}
+	urlTarget  = rewriteTarget{"pathq", "set-pathq", `^/[^#]*$`, false} // the URL's path and query
 )
 
-// rewrite writes the rules that rewrite a request's host or URL. As with ELB, a request without a match is unchanged,
-// and a failed rewrite gets status 500.
+// rewrite writes the rules that rewrite a request's host or URL. As in AWS's load balancers, a request that does not
+// match transform's regular expression is unchanged, and a failed rewrite gets status 500.
 func (w *writer) rewrite(target rewriteTarget, transform *agentpb.Balancer_Rewrite, when string) {
 	if transform == nil {
 		return

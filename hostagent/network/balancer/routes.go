@@ -12,8 +12,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// httpRules writes the rules of an HTTP listener. Routes come first, so that they see the headers as the client sent
-// them.
+// httpRules writes HAProxy's configuration for an HTTP listener. The routing rules come before the rules that change
+// headers, so that routing sees the headers as the client sent them.
 func (w *writer) httpRules(l *agentpb.Balancer_Listener) {
 	w.line("  mode http\n  timeout http-request 60s")
 	w.line("  option idle-close-on-response") // otherwise a reload can close an idle connection just as a request arrives
@@ -36,7 +36,8 @@ func (w *writer) httpRules(l *agentpb.Balancer_Listener) {
 	w.line("  use_backend %%[var(txn.group)]")
 }
 
-// matchClause returns the HAProxy ACL expression for one value of a condition.
+// matchClause returns the HAProxy condition (ACL expression) that tests whether the part of a request that c names
+// matches value.
 func matchClause(c *agentpb.Balancer_Condition, value string) string {
 	switch c.Field {
 	case "host-header":
@@ -49,14 +50,14 @@ func matchClause(c *agentpb.Balancer_Condition, value string) string {
 		return quote(`req.fhdr("`+c.Header+`")`) + " -i " + wildcardMatch(value)
 	case "source-ip":
 		return "src " + quote(value)
-	case "query-string": // HAProxy's url_param compares keys case-sensitively, but ELB does not
+	case "query-string": // HAProxy's url_param is not used, because it is case-sensitive and AWS's load balancers are not
 		return "query -i -m reg " + quote("(^|&)"+wildcardRegexp(value, "[^&]")+"(&|$)")
 	}
 	return "always_false"
 }
 
-// wildcardMatch converts a value with ELB's wildcards (* and ?) to HAProxy's fastest suitable match: exact, prefix or
-// regular expression.
+// wildcardMatch converts a value that may contain the wildcards * and ? to HAProxy's fastest suitable match: exact,
+// prefix or regular expression.
 func wildcardMatch(value string) string {
 	switch at := strings.IndexAny(value, "*?"); {
 	case at < 0:
@@ -67,12 +68,14 @@ func wildcardMatch(value string) string {
 	return "-m reg " + quote("^"+wildcardRegexp(value, ".")+"$")
 }
 
-// wildcardRegexp converts a value with wildcards to a regular expression, in which anyChar matches one character.
+// wildcardRegexp converts a value with the wildcards * and ? to a regular expression. anyChar is the expression that
+// replaces ?, and is repeated for *.
 func wildcardRegexp(value, anyChar string) string {
 	return strings.NewReplacer(`\*`, anyChar+"*", `\?`, anyChar).Replace(regexp.QuoteMeta(value))
 }
 
-// route writes a route's action: a redirect, a fixed response, or the choice of a target group by weight.
+// routeAction writes what happens to the requests that satisfy the "if" clause when: a redirect, a fixed response, or
+// the choice of a target group by weight.
 func (w *writer) route(l *agentpb.Balancer_Listener, r *agentpb.Balancer_Route, when string) {
 	total := int32(0)
 	for _, s := range r.Forward {
@@ -131,7 +134,8 @@ func (w *writer) forwardingHeaders(l *agentpb.Balancer_Listener) {
 	}
 	w.line("  http-request set-header x-forwarded-proto %s\n  http-request set-header x-forwarded-port %d", strings.ToLower(l.Protocol), l.Port)
 
-	// A request that already has a trace ID gets a new Self field. Other requests get a new Root field.
+	// AWS's header X-Amzn-Trace-Id identifies a request across services. The new ID goes into its field Root, or into
+	// its field Self if the request already has a Root.
 	const id, traced = "1-%[date,hex,bytes(8),lower]-%[rand,hex,bytes(8),lower]%[rand,hex,bytes(8),lower]%[rand,hex,bytes(8),lower]", "{ req.fhdr(x-amzn-trace-id) -m sub Root= }"
 	w.line(`  http-request set-header x-amzn-trace-id "Self=%s;%%[req.fhdr(x-amzn-trace-id),regsub('Self=[^;]*;?','',g)]" if %s`, id, traced)
 	w.line(`  http-request set-header x-amzn-trace-id "Root=%s" if !%s`, id, traced)
@@ -147,6 +151,8 @@ func (w *writer) forwardingHeaders(l *agentpb.Balancer_Listener) {
 	w.clientCertificate(l)
 }
 
+// responseHeaderAttribute matches the key of a listener attribute that sets a response header, and captures the
+// header's name.
 var responseHeader = regexp.MustCompile(`^routing\.http\.response\.([a-z_]+)\.header_value$`)
 
 // responseHeaders sets the headers from a listener's attributes on all responses, including redirects and errors.
@@ -158,8 +164,8 @@ func (w *writer) responseHeaders(l *agentpb.Balancer_Listener) {
 	}
 }
 
-// clientCertificate passes the client's certificate to targets in headers. Targets trust these headers, so every
-// listener removes those that a client sent.
+// clientCertificateHeaders writes the rules that pass the client's TLS certificate to targets in headers. Targets trust
+// these headers, so every listener first removes any such headers that the client sent.
 func (w *writer) clientCertificate(l *agentpb.Balancer_Listener) {
 	const name, pem = "x-amzn-mtls-clientcert", "-----BEGIN%%20CERTIFICATE-----%%0A%[ssl_c_der,base64]%%0A-----END%%20CERTIFICATE-----%%0A"
 	w.line("  http-request del-header x-amzn-mtls- -m beg")
@@ -177,8 +183,8 @@ func (w *writer) clientCertificate(l *agentpb.Balancer_Listener) {
 	}
 }
 
-// requestHeader returns the name under which a listener sends a header to targets, escaped for the configuration. A
-// listener's attributes can rename the header.
+// requestHeader returns the name under which a listener sends the header name to targets. That is name itself, unless a
+// listener attribute renames the header. The result is escaped for HAProxy's configuration.
 func requestHeader(l *agentpb.Balancer_Listener, name string) string {
 	if renamed := l.Attributes["routing.http.request."+strings.ReplaceAll(name, "-", "_")+".header_name"]; renamed != "" {
 		return quote(renamed)
@@ -186,8 +192,9 @@ func requestHeader(l *agentpb.Balancer_Listener, name string) string {
 	return name
 }
 
-// dropRenamedHeaders removes a client's own copies of the headers that any listener has renamed. Targets trust these
-// headers, and listeners can share targets.
+// dropRenamedHeaders writes the rules that stop a client from forging the TLS headers that listener attributes have
+// renamed. It deletes the new names of all listeners, because listeners can share targets, and targets trust these
+// headers.
 func (w *writer) dropRenamedHeaders() {
 	for _, l := range w.Listeners {
 		for _, key := range slices.Sorted(maps.Keys(l.Attributes)) {

@@ -9,25 +9,27 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// counters are the columns of HAProxy's statistics that become metrics: sessions, bytes in and out, and responses by
+// counterColumns are the columns of HAProxy's statistics that become metrics: sessions, bytes in and out, and responses by
 // status class.
 var counters = []string{"stot", "bin", "bout", "hrsp_2xx", "hrsp_3xx", "hrsp_4xx", "hrsp_5xx"}
 
-// traffic accumulates the increase of the counters since the last report.
+// traffic accumulates how much HAProxy's and the kernel's traffic counters have grown since metrics were last reported.
 type traffic struct {
-	// The previous reading; nil at first if HAProxy was already running, because its counts have an unknown age.
+	// last is the previous reading of HAProxy's statistics, by row name. It is nil at first if HAProxy was already
+	// running, so that traffic from before the agent started is not counted.
 	last map[string]statRow
-	// increase is keyed by column and source. The source is "FRONTEND" for all listeners, a backend's name for the sum
-	// of its servers, or that name plus "/BACKEND" for the backend's own row.
+	// increase holds each counter's growth. The key is a column of counterColumns and a source: "FRONTEND" for all
+	// listeners together, the name of a backend (a target group) for the sum of its targets, or that name plus
+	// "/BACKEND" for HAProxy's own total of the backend.
 	increase map[[2]string]float64
 
 	forwarded *plan.BalancerCounters // the last reading of the kernel's counters, or nil
 }
 
-// restart notes that a new worker counts from zero.
+// resetLastReading sets the previous reading to zero, because a new HAProxy process counts from zero.
 func (t *traffic) restart() { t.last = map[string]statRow{} }
 
-// read adds the increase of HAProxy's counters since the previous reading.
+// addHAProxyCounters adds the growth of HAProxy's counters between the previous reading and stats.
 func (t *traffic) read(stats map[string]statRow) {
 	if t.last == nil {
 		t.last = stats
@@ -47,11 +49,12 @@ func (t *traffic) read(stats map[string]statRow) {
 	t.last = stats
 }
 
-// readKernel adds the traffic that the kernel has forwarded, under the names of HAProxy's counters.
+// addKernelCounters adds the traffic that the kernel has forwarded directly to targets since the previous reading. It
+// is counted under HAProxy's column names.
 func (t *traffic) readKernel(now plan.BalancerCounters, groups []plan.TCPGroup) {
 	last := cmp.Or(t.forwarded, &now)
 	growth := func(now, last uint64) float64 {
-		if now < last { // the rule was replaced, which resets its counter
+		if now < last { // the forwarding rule was replaced, which resets its counter
 			return float64(now)
 		}
 		return float64(now - last)
@@ -64,8 +67,8 @@ func (t *traffic) readKernel(now plan.BalancerCounters, groups []plan.TCPGroup) 
 	t.forwarded = &now
 }
 
-// measure reports the traffic of one period, under CloudWatch's metric names: first for each target group, then for the
-// whole node.
+// reportMetrics reports and clears the traffic of the period that started at began. It uses CloudWatch's metric names,
+// first for each target group and then for the whole node.
 func (n *node) measure(b *agentpb.Balancer, health healthByTarget, began time.Time) {
 	defer clear(n.traffic.increase)
 	grown := func(column, of string) float64 { return n.traffic.increase[[2]string{column, of}] }

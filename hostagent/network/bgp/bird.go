@@ -22,7 +22,7 @@ import (
 // File names in BIRD's working directory.
 const (
 	configFile = "bird.conf"
-	socketFile = "bird.ctl"
+	socketFile = "bird.ctl" // the control socket
 )
 
 // commandTimeout is how long BIRD may take to start or to answer a command.
@@ -45,11 +45,13 @@ func Installed() bool {
 // directory, so it never touches another BIRD on the host.
 type bird struct{ child.Daemon }
 
+// birdOf returns the BIRD whose files are below runDir, the agent's runtime directory.
 func birdOf(runDir string) bird {
 	return bird{child.Daemon{Description: "BGP speaker", Dir: filepath.Join(runDir, "bgp"), Socket: socketFile}}
 }
 
-// account returns the user that Debian's package created for BIRD, or root if that user does not exist.
+// account returns the name and group ID of the user that BIRD runs as: "bird" from Debian's package, or root if that
+// user does not exist.
 func account() (name string, gid int) {
 	if u, err := user.Lookup("bird"); err == nil {
 		if gid, err := strconv.Atoi(u.Gid); err == nil {
@@ -59,7 +61,8 @@ func account() (name string, gid int) {
 	return "root", 0
 }
 
-// write replaces the configuration. It can contain the password, so only root and BIRD's group can read it.
+// write replaces BIRD's configuration file with text. Only root and BIRD's group can read the file, because it can
+// contain the BGP password.
 func (b bird) write(text string) error {
 	_, gid := account()
 	if err := os.MkdirAll(filepath.Dir(b.Dir), 0o711); err != nil {
@@ -78,7 +81,7 @@ func (b bird) write(text string) error {
 	return os.Rename(next, filepath.Join(b.Dir, configFile))
 }
 
-// start leaves BIRD running in the calling thread's network namespace, and returns when it answers.
+// start starts BIRD as a daemon in the calling thread's network namespace, and waits until it answers commands.
 func (b bird) start(ctx context.Context, host systemd.Host) (err error) {
 	if !Installed() {
 		return ErrNotInstalled
@@ -138,8 +141,9 @@ func (b bird) query(command string) ([]string, error) {
 	return lines, nil
 }
 
-// readReply reads lines that begin with a four-digit code and a dash, or with a space if the code is repeated. The last
-// line has a space after its code. Codes from 8000 on are errors.
+// readReply reads one reply from BIRD, and returns its lines without their status codes. A line begins with a
+// four-digit code and a dash, or with only a space if its code is that of the previous line. The last line has a space
+// instead of the dash. Codes from 8000 on are errors.
 func readReply(r *bufio.Reader) (lines []string, err error) {
 	for {
 		line, err := r.ReadString('\n')
@@ -168,7 +172,7 @@ func Stop(runDir string) error {
 	return os.RemoveAll(b.Dir)
 }
 
-// Session is the state of the BGP session with one peer.
+// Session is the state of the BGP session with one peer, which is one of the operator's routers.
 type Session struct {
 	Peer  string // the peer's address
 	AS    uint32 // the peer's autonomous system number
@@ -197,7 +201,7 @@ func Sessions(runDir string) (out []Session, err error) {
 		case "Neighbor address":
 			s.Peer = value
 		case "Neighbor AS":
-			s.AS, _ = ParseAS(value) // it is valid, because it comes from Mica's own settings
+			s.AS, _ = ParseAS(value) // parsing cannot fail, because the number comes from Mica's own settings
 		case "Last error":
 			if s.State != Established {
 				s.Error = value

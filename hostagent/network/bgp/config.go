@@ -15,14 +15,14 @@ import (
 // configuration holds the contents of BIRD's configuration file.
 type configuration struct {
 	Settings
-	routerID netip.Addr
+	routerID netip.Addr              // identifies this host to the routers
 	secret   string                  // the TCP MD5 password, or empty
-	routes   map[netip.Prefix]uint32 // the MED of each announced prefix; see medAt
+	routes   map[netip.Prefix]uint32 // each announced prefix and its MED, a rank in which lower is preferred
 }
 
-// medAt returns the multi-exit discriminator (MED) of a route that came to this host at time t. A later route has a
-// lower MED, which routers prefer. An address's new host therefore wins even if the old host's agent is dead and cannot
-// withdraw the route.
+// medAt returns the multi-exit discriminator (MED) of a route that this host first announces at time t. Routers prefer
+// the lowest MED, and a later t gives a lower MED. So when an address moves, its new host wins even if the old host's
+// agent is dead and cannot withdraw the route.
 func medAt(t time.Time) uint32 {
 	return uint32(math.MaxUint32 - min(max(t.Unix(), 1), math.MaxUint32))
 }
@@ -40,8 +40,8 @@ func (c *configuration) setRoutes(routes []netip.Prefix, now time.Time) {
 	}
 }
 
-// text renders BIRD's configuration file. The file has no kernel protocol, so BIRD never reads or changes the host's
-// routes.
+// text renders BIRD's configuration file. The file omits BIRD's "protocol kernel", so BIRD never reads or changes the
+// host's routing table.
 func (c *configuration) text() string {
 	var b strings.Builder
 	b.WriteString("# Mica writes this file from its bgp-* settings and overwrites every change.\n")
@@ -49,7 +49,7 @@ func (c *configuration) text() string {
 	b.WriteString("log syslog name \"mica-bird\" { remote, warning, error, auth, fatal, bug };\n")
 	b.WriteString("protocol device {}\n")
 
-	// BIRD sends a MED to external peers only if the export filter has set it.
+	// The assignment is needed: BIRD sends a MED to routers in other autonomous systems only if a filter has set it.
 	b.WriteString("filter announce { bgp_med = bgp_med; accept; }\n")
 
 	// The routes exist only to be announced, so they need no next hop and are declared "unreachable".
@@ -70,11 +70,12 @@ func (c *configuration) text() string {
 	return b.String()
 }
 
-// notInSymbols matches the characters that must be replaced in the name of a BIRD protocol.
+// nonAlphanumeric matches the characters that must be replaced when an address becomes part of a name in BIRD's
+// configuration.
 var notInSymbols = regexp.MustCompile(`[^A-Za-z0-9]`)
 
-// writePeer writes the session with one peer. The session is named after the peer's address, so that adding or removing
-// other peers does not restart it.
+// writePeer writes the configuration of the BGP session with the router p. The session is named after the router's
+// address, so that adding or removing other routers does not restart it.
 func (c *configuration) writePeer(b *strings.Builder, p Peer) {
 	fmt.Fprintf(b, "protocol bgp peer_%s {\n", notInSymbols.ReplaceAllString(p.Address.String(), "_"))
 	fmt.Fprintf(b, "\tlocal port %d as %d;\n\tneighbor %s as %d;\n", c.Port, c.AS, p.Address.WithZone(""), p.AS)
@@ -87,12 +88,13 @@ func (c *configuration) writePeer(b *strings.Builder, p Peer) {
 		fmt.Fprintf(b, "\tpassword \"%s\";\n", c.secret)
 	}
 
-	// BIRD's default timers would keep a dead host's routes for four minutes, and wait up to five minutes before
-	// reconnecting.
+	// Shorten BIRD's timers. With the defaults, routers would keep a dead host's routes for four minutes, and BIRD
+	// would wait up to five minutes before reconnecting.
 	b.WriteString("\thold time 30;\n\tconnect delay time 1;\n\tconnect retry time 5;\n\terror wait time 1, 30;\n")
 	fmt.Fprintf(b, "\t%s { import none; export filter announce; next hop self; };\n}\n", familyOf(p.Address))
 }
 
+// familyOf returns BIRD's name for the IP version of a.
 func familyOf(a netip.Addr) string {
 	if a.Is4() {
 		return "ipv4"
@@ -112,7 +114,7 @@ var (
 func recoverConfiguration(text string, s Settings) *configuration {
 	c := &configuration{Settings: s, routes: map[netip.Prefix]uint32{}}
 	if m := routerIDLine.FindStringSubmatch(text); m != nil {
-		c.routerID, _ = netip.ParseAddr(m[1]) // an invalid ID is replaced later
+		c.routerID, _ = netip.ParseAddr(m[1]) // the Speaker replaces an invalid ID before it writes the file
 	}
 	if m := passwordLine.FindStringSubmatch(text); m != nil {
 		c.secret = m[1]

@@ -16,23 +16,24 @@ import (
 )
 
 // DefaultPort is where BIRD listens unless the operator chooses another port. BIRD cannot run without listening, and
-// BGP's standard port may belong to the operator's own routing daemon. Outgoing sessions always go to port 179.
+// BGP's standard port, 179, may belong to the operator's own routing daemon. Outgoing sessions always go to port 179.
 const DefaultPort = 1790
 
-// Settings are the operator's BGP settings for one host. Without peers, BIRD does not run.
+// Settings are the operator's BGP settings for one host. If Peers is empty, BIRD does not run.
 type Settings struct {
 	AS    uint32 // the host's autonomous system number
 	Peers []Peer
 	// PasswordFile has the TCP MD5 password (RFC 2385) of all sessions. Empty means none.
 	PasswordFile string
 	Port         uint16 // where BIRD accepts sessions from peers
-	Multihop     bool   // external peers need not be on a directly connected network
+	Multihop     bool   // peers in another autonomous system may be more than one hop away
 }
 
-// Peer is a router. It receives IPv4 routes if its address is IPv4, and IPv6 routes otherwise.
+// Peer is a router to which the host announces routes. It receives IPv4 routes if its address is IPv4, and IPv6 routes
+// otherwise.
 type Peer struct {
 	Address netip.Addr // a link-local address names its device, as in fe80::1%eth0
-	AS      uint32
+	AS      uint32     // the router's autonomous system number
 }
 
 // HasIPv4 reports whether any peer gets IPv4 routes.
@@ -55,11 +56,11 @@ func ParseAS(text string) (uint32, error) {
 	return uint32(n), nil
 }
 
-// deviceName matches a valid IPv6 zone, which is a network device's name. The zone is written unescaped into BIRD's
-// configuration.
+// deviceNamePattern matches the zone of a link-local IPv6 address: the network device's name after the %. It allows
+// only safe characters, because the name is written unescaped into BIRD's configuration.
 var deviceName = regexp.MustCompile(`^[A-Za-z0-9_.-]{1,15}$`)
 
-// ParsePeers parses a list of ADDRESS=AS. A peer without an AS number is in the host's own autonomous system.
+// ParsePeers parses peers of the form ADDRESS or ADDRESS=AS. A peer without an AS number gets own, the host's number.
 func ParsePeers(list []string, own uint32) (out []Peer, err error) {
 	for _, text := range list {
 		address, as, external := strings.Cut(text, "=")

@@ -16,10 +16,10 @@ import (
 	"github.com/micacloud/mica/internal/child/systemd"
 )
 
-// Config connects a Speaker with its host.
+// Config holds what a Speaker needs from the host agent.
 type Config struct {
 	Settings
-	RunDir string
+	RunDir string // the agent's runtime directory, below which BIRD's files are kept
 	// Routes returns the prefixes to announce.
 	Routes func() ([]netip.Prefix, error)
 	// RouterID returns an IPv4 address that identifies this host. The first result is kept as long as BIRD's
@@ -27,7 +27,7 @@ type Config struct {
 	RouterID func() netip.Addr
 	// InNamespace calls a function in the host's network namespace. If it is nil, the process's own namespace is used.
 	InNamespace func(func() error) error
-	// Changed is called when Status has changed.
+	// Changed is called when the result of Speaker.Status has changed.
 	Changed func()
 	Log     *slog.Logger
 }
@@ -39,21 +39,22 @@ type Status struct {
 }
 
 const (
-	// pollInterval is how often the sessions are read. This also detects that BIRD has exited.
+	// pollInterval is how often BIRD is asked for the state of its BGP sessions. This also detects that BIRD has
+	// exited.
 	pollInterval = time.Second
 	// resyncInterval is how often the routes are read even if Hint was not called.
 	resyncInterval = 10 * time.Second
 )
 
-// Speaker keeps BIRD running with the host's current routes.
+// Speaker announces the host's routes by BGP. It keeps the routing daemon BIRD running and configured with them.
 type Speaker struct {
 	cfg  Config
 	bird bird
-	wake chan struct{}
+	wake chan struct{} // Hint signals Run through this channel
 
-	// Only Run uses these.
-	want   *configuration
-	loaded string // the configuration text that BIRD is known to have loaded
+	// Only Run's goroutine uses the next two fields, so they need no lock.
+	want   *configuration // the configuration that BIRD should have
+	loaded string         // the configuration text that BIRD is known to have loaded
 
 	mu     sync.Mutex
 	status Status
@@ -163,7 +164,7 @@ func (s *Speaker) load(ctx context.Context, text string) error {
 	return err
 }
 
-// report publishes and logs a change of the status.
+// report stores the new status. If the status has changed, report logs the change and calls Config.Changed.
 func (s *Speaker) report(sessions []Session, failure error) {
 	now := Status{Sessions: sessions}
 	if failure != nil {
@@ -173,8 +174,8 @@ func (s *Speaker) report(sessions []Session, failure error) {
 	s.mu.Lock()
 	was := s.status
 	for i, session := range sessions {
-		// A failing session cycles through BGP's other states, and the control plane stores every changed report. All
-		// those states are therefore reported as "Down".
+		// A failing session keeps cycling through states such as Connect and Active. They are all reported as "Down",
+		// because each change would cause a write to the control plane's database.
 		if session.State != Established {
 			sessions[i].State = "Down"
 			if at := slices.IndexFunc(was.Sessions, func(o Session) bool { return o.Peer == session.Peer }); at >= 0 {

@@ -17,15 +17,15 @@ import (
 )
 
 const (
-	// maxClients bounds the memory of one server.
+	// maxClients limits the connected clients of one OpenVPN server, to bound its memory.
 	maxClients = 1024
-	// largestPool is the prefix length of the largest block from which OpenVPN can assign client addresses.
+	// minPoolPrefixLength is the prefix length of the largest block from which OpenVPN can assign client addresses.
 	largestPool = 16
-	// timeoutGrace is how many seconds OpenVPN's own session timeout lags behind the agent's. The agent must act first,
-	// because only it can tell a client not to reconnect.
+	// timeoutGrace is how many seconds longer OpenVPN's own session timeout is than the timeout that the host agent
+	// enforces. The agent must end a session first, because only the agent can tell a client not to reconnect.
 	timeoutGrace = 60
-	// bannerRunes is the number of banner characters in one message. They fit OpenVPN's line limit of 256 bytes even if
-	// each has four bytes that are all escaped.
+	// bannerRunes is how many characters of the login banner are sent to a client in one message. That many fit
+	// OpenVPN's line limit of 256 bytes even if each has four bytes that are all percent-encoded.
 	bannerRunes = 18
 )
 
@@ -44,8 +44,9 @@ func (f files) version() string {
 	return hex.EncodeToString(sum.Sum(nil))
 }
 
-// configure returns OpenVPN's files. Every value in the configuration is a parsed address, a number or escaped text.
-// Authorization rules are not part of it, so changing them disconnects nobody.
+// configure returns OpenVPN's configuration file, certificates and key. No option can be injected, because every value
+// in the configuration is a parsed address, a number or escaped text. The rules about which networks clients may reach
+// are left to the firewall, so changing them disconnects nobody.
 func configure(v *agentpb.ClientVPN, as account) (files, error) {
 	address, addressErr := netip.ParseAddr(v.Address)
 	clients, clientsErr := netip.ParsePrefix(v.Clients)
@@ -63,8 +64,9 @@ func configure(v *agentpb.ClientVPN, as account) (files, error) {
 
 	out := files{"server.crt": v.Certificate, "server.key": v.Key, "clients.crt": v.ClientAuthorities}
 	lines := []string{
-		"ignore-unknown-option disable-dco session-timeout", // OpenVPN 2.5 lacks them
-		// The agent creates and configures the tun device, and OpenVPN has no privileges to change it.
+		"ignore-unknown-option disable-dco session-timeout", // OpenVPN 2.5 lacks these two options
+		// The agent creates and configures the tunnel's network device, so OpenVPN must not try to, and lacks the
+		// privileges.
 		"dev " + plan.VPNDevice, "disable-dco", "ifconfig-noexec", "route-noexec", "persist-tun", "persist-key",
 		"local " + address.String(), fmt.Sprint("port ", v.Port),
 		"topology subnet", "server " + withMask(netip.PrefixFrom(clients.Masked().Addr(), max(clients.Bits(), largestPool))),
@@ -112,7 +114,7 @@ func pushedOptions(v *agentpb.ClientVPN, address netip.Addr) (out []string, err 
 		out = append(out, "dhcp-option DNS "+server.String())
 	}
 
-	// OpenVPN's graphical clients display these "echo" messages, and decode the percent-encoding.
+	// The banner is sent in pieces as "echo" messages, which graphical OpenVPN clients percent-decode and display.
 	for part := range slices.Chunk([]rune(v.Banner), bannerRunes) {
 		out = append(out, "echo msg-n "+strings.ReplaceAll(url.QueryEscape(string(part)), "+", "%20"))
 	}

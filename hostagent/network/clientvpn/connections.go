@@ -18,10 +18,10 @@ const (
 	maxEnded       = 1000 // the most ended connections that are listed
 )
 
-// history has a server's open and recently ended connections, oldest first. Its changes produce the connection log.
+// history holds a VPN server's open and recently ended connections.
 type history struct {
-	node string // the server's ID, which makes the connection IDs unique
-	all  []*agentpb.VPNConnection
+	node string                   // the VPN server's ID, which makes the connection IDs unique
+	all  []*agentpb.VPNConnection // oldest first
 }
 
 // idOf returns a connection's ID. It is deterministic, so a restarted agent derives the same ID.
@@ -29,8 +29,8 @@ func (h *history) idOf(c client) string {
 	return fmt.Sprintf("cvpn-connection-%x", sha256.Sum256(fmt.Append(nil, h.node, c.clientID, " ", c.connectedUnix)))[:len("cvpn-connection-")+17]
 }
 
-// update records the clients that are connected now, and those that arrived since the last call. It returns the
-// connections that began and ended.
+// update records the clients that are connected now. arrived are those that connected since the last call, even if they
+// have already left. It returns the connections that began and ended.
 func (h *history) update(arrived, connected []client, now time.Time) (began, ended []*agentpb.VPNConnection) {
 	known, open := map[string]*agentpb.VPNConnection{}, map[string]bool{}
 	for _, c := range h.all {
@@ -70,6 +70,8 @@ func (h *history) update(arrived, connected []client, now time.Time) (began, end
 // logEntry is an event of the connection log. It has the same keys as on EC2.
 type logEntry map[string]string
 
+// newEntry returns a log entry of the given kind. device is the IP address and port of the client's computer, outside
+// the tunnel.
 func newEntry(v *agentpb.ClientVPN, kind, device string, now time.Time) logEntry {
 	ip, port, _ := net.SplitHostPort(device) // both are empty if OpenVPN gave no address
 	return logEntry{
@@ -90,9 +92,11 @@ func (e logEntry) String() string {
 	return string(text)
 }
 
+// logTime formats Unix seconds for the connection log.
 func logTime(unix int64) string { return time.Unix(unix, 0).UTC().Format(time.DateTime) }
 
-// logLines returns the events of the connection log for one poll.
+// logLines returns one JSON line of the connection log for each refused attempt and each connection that began or
+// ended.
 func logLines(v *agentpb.ClientVPN, refused []refusal, began, ended []*agentpb.VPNConnection, now time.Time) (lines []string) {
 	for _, r := range refused {
 		e := newEntry(v, "connection-attempt", r.realAddress, now)

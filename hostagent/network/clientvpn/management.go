@@ -13,13 +13,14 @@ import (
 	"time"
 )
 
-// maxRefusals bounds the refused attempts that are logged per poll. Anybody who reaches the port can cause them.
+// maxRefusals limits how many refused connection attempts are logged each time OpenVPN is polled, because anybody who
+// reaches the VPN's port can cause them.
 const maxRefusals = 10
 
 // client is a connected client as OpenVPN describes it.
 type client struct {
-	clientID          int64 // OpenVPN's ID, which is unique in one process
-	commonName        string
+	clientID          int64  // assigned by OpenVPN; unique only within one OpenVPN process
+	commonName        string // the name in its certificate
 	address           string // its IP address inside the tunnel
 	realAddress       string // its real address and port, outside the tunnel
 	connectedUnix     int64  // when it connected, in Unix seconds
@@ -29,14 +30,15 @@ type client struct {
 // refusal is an attempt to connect with a certificate that was not accepted.
 type refusal struct{ realAddress, reason string }
 
-// management is a connection to OpenVPN's management interface, which serves one connection at a time.
+// management is a connection to OpenVPN's management interface, a text protocol on a Unix socket. OpenVPN accepts one
+// such connection at a time.
 type management struct {
 	conn  net.Conn
 	lines *bufio.Scanner
 
-	// OpenVPN sends notifications in between its responses. These fields collect them until the next poll.
-	arriving *client // the client whose multi-line notification is being read
-	arrived  []client
+	// OpenVPN sends notifications in between its responses. These fields collect them until Server.poll takes them.
+	arriving *client  // the client whose multi-line notification is being read
+	arrived  []client // the clients that have newly connected
 	refused  []refusal
 }
 
@@ -48,7 +50,7 @@ func dialManagement(dir string) (*management, error) {
 	}
 	defer d.Close()
 
-	// A Unix socket's path is limited to 108 bytes.
+	// Reach the socket through the directory's file descriptor, because a Unix socket's path is limited to 108 bytes.
 	conn, err := net.Dial("unix", fmt.Sprintf("/proc/self/fd/%d/%s", d.Fd(), managementSocket))
 	if err != nil {
 		return nil, err
@@ -84,10 +86,12 @@ func (m *management) query(command string) (answer []string, err error) {
 	return nil, fmt.Errorf("openvpn did not answer %q: %w", command, cmp.Or(m.lines.Err(), io.ErrUnexpectedEOF))
 }
 
+// verifyErrorPattern matches OpenVPN's log message about a rejected certificate. It captures the client's address and
+// the reason.
 var verifyError = regexp.MustCompile(`^>LOG:\d+,\w*,([\d.]+:\d+) VERIFY ERROR: depth=\d+, error=([^:]+):`)
 
-// handleNotification records one line of a notification. A client that disconnects before the next poll is known only
-// from its notification.
+// handleNotification records one line of a notification about a new or refused client. Polling the list of clients is
+// not enough, because it misses a client that connects and leaves between two polls.
 func (m *management) handleNotification(line string) {
 	if match := verifyError.FindStringSubmatch(line); match != nil && len(m.refused) < maxRefusals {
 		m.refused = append(m.refused, refusal{realAddress: match[1], reason: match[2]})
@@ -131,8 +135,8 @@ func (m *management) clients() (out []client, err error) {
 	return out, err
 }
 
-// disconnect tells a client to disconnect, and ends its session a few seconds later. It succeeds if the client has
-// already left.
+// disconnect tells the client whose clientID is number to disconnect, and whether to reconnect. OpenVPN ends the
+// session a few seconds later. disconnect also succeeds if the client has already left.
 func (m *management) disconnect(number int64, reconnect bool) error {
 	message := "HALT"
 	if reconnect {

@@ -21,14 +21,14 @@ const (
 	configFile       = "openvpn.conf"
 	pidFile          = child.PIDFile
 	logFile          = child.LogFile
-	versionFile      = "version" // holds the digest of the files that the running process has read
-	connectionsFile  = "connections"
+	versionFile      = "version"     // holds the digest of the files that the running process has read
+	connectionsFile  = "connections" // holds the list of recent connections, for a restarted agent
 	managementSocket = "management.sock"
-	chrootDir        = child.Jail // OpenVPN's chroot
+	chrootDir        = child.Jail // the directory to which OpenVPN confines itself with chroot
 )
 
 const (
-	maxLogBytes = 1 << 20
+	maxLogBytes = 1 << 20 // OpenVPN's log is emptied when it exceeds this size
 	// sweepGrace is how long OpenVPN may take to exit in Sweep. It is short because network changes wait for Sweep, but
 	// long enough for OpenVPN to notify its clients.
 	sweepGrace = 300 * time.Millisecond
@@ -48,7 +48,7 @@ func Sweep(runDir string, keep func(eni string) bool) error {
 	return child.Sweep(Dir(runDir, ""), sweepGrace, keep)
 }
 
-// unprivileged returns the user nobody and its group, whose name differs between distributions.
+// unprivilegedAccount returns the user "nobody" and that user's group, whose name differs between distributions.
 func unprivileged() (account, error) {
 	u, err := user.Lookup("nobody")
 	if err != nil {
@@ -64,6 +64,7 @@ func unprivileged() (account, error) {
 // openvpn controls one OpenVPN process, identified by its working directory.
 type openvpn struct{ child.Daemon }
 
+// openvpnIn returns the OpenVPN whose working directory is dir.
 func openvpnIn(dir string) openvpn {
 	return openvpn{child.Daemon{Description: "Client VPN server", Dir: dir}}
 }
@@ -87,10 +88,11 @@ func (o openvpn) write(f files) error {
 	return err
 }
 
-// start leaves OpenVPN running in the calling thread's network namespace.
+// start starts OpenVPN as a daemon in the calling thread's network namespace.
 //
-// OpenVPN keeps CAP_NET_ADMIN when it changes its user, which would let it change the firewall. It therefore starts with
-// only the capabilities for binding its port and confining itself, and then loses those too.
+// Given the capability CAP_NET_ADMIN, OpenVPN would keep it after it switches to an unprivileged user, and could change
+// the firewall. setpriv therefore starts it with only the capabilities for binding its port, entering its chroot and
+// switching the user. The switch drops those too.
 func (o openvpn) start(ctx context.Context, host systemd.Host) (err error) {
 	c, err := o.Command(ctx, host,
 		"setpriv", "--no-new-privs", "--inh-caps=-all", "--bounding-set=-all,+setuid,+setgid,+sys_chroot,+net_bind_service",
@@ -123,7 +125,8 @@ func (o openvpn) logTail() string {
 	return strings.Join(lines[max(0, len(lines)-3):], "; ")
 }
 
-// trimLog empties a long log. Anybody who reaches the port can add lines to it.
+// trimLog empties OpenVPN's log if it exceeds maxLogBytes. Without a limit, anybody who reaches the VPN's port could
+// fill the disk.
 func (o openvpn) trimLog() {
 	if info, err := os.Stat(o.Path(logFile)); err == nil && info.Size() > maxLogBytes {
 		_ = os.Truncate(o.Path(logFile), 0) // the next call tries again

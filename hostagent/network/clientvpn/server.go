@@ -1,5 +1,6 @@
-// Package clientvpn runs the server of a Client VPN endpoint: OpenVPN in the network namespace of the endpoint's
-// interface. The namespace's devices and firewall come from the network plan. See DESIGN.md.
+// Package clientvpn runs the server of a Client VPN endpoint, through which users' computers connect to a VPC. The
+// server is OpenVPN in a separate network namespace. Other packages set up that namespace's devices and firewall. See
+// DESIGN.md.
 package clientvpn
 
 import (
@@ -20,7 +21,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Config connects a server with its host.
+// Config holds what a Server needs from the host agent.
 type Config struct {
 	ID  string // the ID of the endpoint's association with a subnet
 	Dir string // for OpenVPN's files
@@ -29,7 +30,7 @@ type Config struct {
 	// InNamespace calls a function in the server's network namespace.
 	InNamespace func(func() error) error
 	Report      func(*agentpb.NodeStatus)  // sends the server's status to the control plane
-	Measured    func(*agentpb.Measurement) // receives the connection log
+	Measured    func(*agentpb.Measurement) // sends lines of the connection log to the control plane
 	Log         *slog.Logger
 }
 
@@ -38,7 +39,8 @@ const (
 	pollInterval = 500 * time.Millisecond
 	// retryDelay is the pause after OpenVPN failed to start.
 	retryDelay = 10 * time.Second
-	// restartGrace covers the two seconds for which OpenVPN notifies its clients before it exits.
+	// restartGrace is how long OpenVPN may take to exit before a restart. It notifies its clients for two seconds
+	// first.
 	restartGrace = 3 * time.Second
 )
 
@@ -48,11 +50,11 @@ type Server struct {
 	process openvpn
 
 	mu      sync.Mutex
-	mgmt    *management // nil while not connected to OpenVPN
-	history history
+	mgmt    *management // the connection to OpenVPN's management interface, or nil
+	history history     // the clients' open and recently ended connections
 }
 
-// New returns a server, with the connections that an earlier agent saved. Nothing runs before Run.
+// New returns a Server, with the connection history that was saved before the agent restarted. Nothing runs before Run.
 func New(cfg Config) *Server {
 	s := &Server{cfg: cfg, process: openvpnIn(cfg.Dir), history: history{node: cfg.ID}}
 	var saved agentpb.VPNConnectionList
@@ -107,7 +109,7 @@ func (s *Server) isRunning() bool {
 		return false
 	}
 
-	_ = s.cfg.InNamespace(func() error { // without a namespace, a new process could not start either
+	_ = s.cfg.InNamespace(func() error { // an error means that the namespace is missing, so restarting OpenVPN would not help
 		ours, _ := os.Readlink("/proc/thread-self/ns/net")
 		its, err := os.Readlink(fmt.Sprintf("/proc/%d/ns/net", pid))
 		same = err != nil || ours == its
@@ -158,7 +160,8 @@ func (s *Server) closeManagementLocked() {
 	}
 }
 
-// Connections ends the connections with the given IDs, and returns those that are open or ended in the last hour.
+// Connections ends the client connections whose IDs are in terminate. It returns all connections that are open or that
+// ended in the last hour.
 func (s *Server) Connections(terminate []string) (*agentpb.VPNConnectionList, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -173,7 +176,8 @@ func (s *Server) Connections(terminate []string) (*agentpb.VPNConnectionList, er
 	return proto.CloneOf(&agentpb.VPNConnectionList{Connections: s.history.all}), nil
 }
 
-// poll updates the history, and ends the sessions that are to be terminated or have timed out. The caller holds mu.
+// poll reads OpenVPN's clients into the history. It then ends the connections that have timed out or whose IDs are in
+// terminate. The caller holds mu.
 func (s *Server) poll(v *agentpb.ClientVPN, terminate []string, now time.Time) (err error) {
 	if s.process.PID() == 0 {
 		return s.record(v, nil, nil, nil, now)
@@ -211,7 +215,8 @@ func (s *Server) poll(v *agentpb.ClientVPN, terminate []string, now time.Time) (
 	return err
 }
 
-// record writes changes to the connection log, and saves the history so that the next agent does not log them again.
+// record updates the history, and logs the refused, new and ended connections. It saves the history to a file, so that
+// a restarted agent does not log the same connections again.
 func (s *Server) record(v *agentpb.ClientVPN, refused []refusal, arrived, connected []client, now time.Time) error {
 	began, ended := s.history.update(arrived, connected, now)
 	if lines := logLines(v, refused, began, ended, now); v.LogConnections && len(lines) > 0 {

@@ -30,7 +30,7 @@ func answer(req *dhcpv4.DHCPv4, g guest) *dhcpv4.DHCPv4 {
 	case dhcpv4.MessageTypeRequest:
 		want := req.RequestedIPAddress()
 		if want == nil {
-			want = req.ClientIPAddr // renewing or rebinding
+			want = req.ClientIPAddr // a client that extends its lease sends its address in this field instead
 		}
 		switch {
 		case !forThisServer:
@@ -51,8 +51,8 @@ func answer(req *dhcpv4.DHCPv4, g guest) *dhcpv4.DHCPv4 {
 	}
 }
 
-// reply builds an OFFER or ACK with all of the guest's settings. The reply to an INFORM has no address and no lease
-// time.
+// reply builds an OFFER or ACK with all of the guest's settings. The reply to an INFORM, which asks only for settings,
+// has no address and no lease time.
 func reply(req *dhcpv4.DHCPv4, g guest, kind dhcpv4.MessageType) *dhcpv4.DHCPv4 {
 	rep := baseReply(req, g, kind)
 	inform := req.MessageType() == dhcpv4.MessageTypeInform
@@ -120,7 +120,8 @@ func baseReply(req *dhcpv4.DHCPv4, g guest, kind dhcpv4.MessageType) *dhcpv4.DHC
 
 	rep.UpdateOption(dhcpv4.OptMessageType(kind))
 	rep.UpdateOption(dhcpv4.OptServerIdentifier(ip4(g.router())))
-	if id := req.Options.Get(dhcpv4.OptionClientIdentifier); len(id) > 0 { // RFC 6842
+	// RFC 6842 requires a reply to repeat the client's identifier.
+	if id := req.Options.Get(dhcpv4.OptionClientIdentifier); len(id) > 0 {
 		rep.UpdateOption(dhcpv4.OptGeneric(dhcpv4.OptionClientIdentifier, id))
 	}
 	return rep
@@ -133,7 +134,8 @@ func isNewLease(req, rep *dhcpv4.DHCPv4) bool {
 		req.ClientIPAddr.IsUnspecified()
 }
 
-// replyFrame chooses between unicast and broadcast for a reply, as RFC 2131, section 4.1 specifies.
+// replyFrame puts rep into a frame. It is broadcast if rep is a refusal, or if a client without an address asked for a
+// broadcast (RFC 2131, section 4.1). Otherwise it goes directly to the guest.
 func replyFrame(req, rep *dhcpv4.DHCPv4, g guest) frame {
 	everyone := net.HardwareAddr{0xff, 0xff, 0xff, 0xff, 0xff, 0xff}
 	f := frame{src: g.router(), dst: netip.AddrFrom4([4]byte{255, 255, 255, 255}), dstMAC: everyone, payload: rep.ToBytes()}
@@ -176,7 +178,8 @@ func ipv4Addresses(list []string) (out []net.IP) {
 	return out
 }
 
-// baseResolver returns the address of the VPC's own resolver: the base of its first CIDR block plus two, as on EC2.
+// vpcResolver returns the address of the VPC's own DNS resolver as a list of one, or nil if the VPC has no valid CIDR
+// block. As on EC2, it is the start of the first block plus two, such as 10.0.0.2.
 func baseResolver(vpc *agentpb.VPC) []netip.Addr {
 	if len(vpc.GetCidrs()) == 0 {
 		return nil
@@ -188,10 +191,12 @@ func baseResolver(vpc *agentpb.VPC) []netip.Addr {
 	return []netip.Addr{p.Masked().Addr().Next().Next()}
 }
 
-// hostLabel returns a guest's host name without the domain. The VPC's DNS name for the address takes precedence over
-// the instance's host name, unless the instance is named after its ID and ip is its primary address. hostLabel returns
-// "" unless the name has only letters, digits and dashes, because DHCP client scripts in guests are known to use it
-// unchecked.
+// shortHostName returns the host name, without the domain, for the guest b at the address ip. That is the VPC's DNS
+// name for ip if there is one, and otherwise the instance's own host name. An instance that is named after its ID
+// always uses that name at its primary address.
+//
+// The result is "" unless the name has only letters, digits and dashes, because DHCP client scripts in guests are known
+// to use it unchecked.
 func hostLabel(vpc *agentpb.VPC, ip netip.Addr, b *agentpb.Boot) string {
 	name := b.GetMetadata().GetHostname()
 	all := b.GetInterfaces()
@@ -212,7 +217,7 @@ func hostLabel(vpc *agentpb.VPC, ip netip.Addr, b *agentpb.Boot) string {
 
 func ip4(a netip.Addr) net.IP { return net.IP(a.AsSlice()) }
 
-// broadcast is the last address of a prefix.
+// broadcastAddress returns the last address of an IPv4 prefix.
 func broadcast(p netip.Prefix) net.IP {
 	b := p.Masked().Addr().As4()
 	for i := range b {

@@ -15,7 +15,8 @@ const (
 	// maxAssociations limits the identity associations in a request, each of which needs an answer. An identity
 	// association is DHCPv6's container for a set of addresses or prefixes. Clients send one or two.
 	maxAssociations = 4
-	// maxDUID is the length of the longest client identifier (RFC 8415, section 11.1).
+	// maxDUID is the greatest length in bytes of a DUID, the identifier of a DHCPv6 client or server (RFC 8415, section
+	// 11.1).
 	maxDUID = 130
 	// maxSolicitInterval is the longest time, in seconds, that a client without an address waits before it asks again.
 	// The default of an hour is too long, because the interface may get an address at any time.
@@ -56,7 +57,8 @@ func answer6(req *dhcpv6.Message, g guest6, server dhcpv6.DUID) *dhcpv6.Message 
 	}
 
 	switch req.MessageType {
-	case dhcpv6.MessageTypeRelease, dhcpv6.MessageTypeDecline: // the addresses stay assigned to the interface
+	// Nothing changes, because addresses are permanently assigned to the interface.
+	case dhcpv6.MessageTypeRelease, dhcpv6.MessageTypeDecline:
 		rep.AddOption(status(iana.StatusSuccess, "done"))
 		return rep
 	case dhcpv6.MessageTypeConfirm:
@@ -68,7 +70,7 @@ func answer6(req *dhcpv6.Message, g guest6, server dhcpv6.DUID) *dhcpv6.Message 
 			rep.AddOption(&dhcpv6.OptionGeneric{OptionCode: dhcpv6.OptionRapidCommit})
 			break
 		}
-		// With the highest preference, the client does not wait for other servers.
+		// Offer addresses with the highest preference, 255, so that the client does not wait for other servers' offers.
 		rep.MessageType = dhcpv6.MessageTypeAdvertise
 		rep.AddOption(&dhcpv6.OptionGeneric{OptionCode: dhcpv6.OptionPreference, OptionData: []byte{255}})
 	}
@@ -82,8 +84,9 @@ func status(code iana.StatusCode, text string) dhcpv6.Option {
 	return &dhcpv6.OptStatusCode{StatusCode: code, StatusMessage: text}
 }
 
-// confirm tells a client that has restarted whether it may keep its addresses. Checking only the subnet is not enough,
-// because a guest that boots from an image of another guest has that guest's lease.
+// confirm completes rep, the reply that tells a restarted client whether it may keep its addresses. It returns nil if
+// the client names none. Each address must be the interface's own, and not merely in its subnet, because a guest that
+// boots from an image of another guest has that guest's lease.
 func confirm(req, rep *dhcpv6.Message, g guest6) *dhcpv6.Message {
 	var held []netip.Addr
 	for _, ia := range req.Options.IANA() {
@@ -100,6 +103,7 @@ func confirm(req, rep *dhcpv6.Message, g guest6) *dhcpv6.Message {
 	return rep
 }
 
+// addressesIn returns the addresses that a client lists in an identity association.
 func addressesIn(ia *dhcpv6.OptIANA) (out []netip.Addr) {
 	for _, o := range ia.Options.Addresses() {
 		if a, ok := netip.AddrFromSlice(o.IPv6Addr); ok {
@@ -124,9 +128,9 @@ func addSettings(rep *dhcpv6.Message, g guest6) {
 	rep.AddOption(&dhcpv6.OptionGeneric{OptionCode: dhcpv6.OptionSolMaxRT, OptionData: binary.BigEndian.AppendUint32(nil, maxSolicitInterval)})
 }
 
-// addAssociations answers each identity association in the request. The first association that asks for addresses gets
-// all of the interface's addresses that fit in a packet. As on EC2, DHCPv6 does not delegate prefixes: guests read them
-// from the metadata service.
+// addAssociations answers each identity association in the request. The first association that asks for addresses
+// (IANA) gets all of the interface's addresses that fit in a packet. As on EC2, requests for whole prefixes (IAPD) are
+// refused: guests learn their prefixes from the instance metadata service.
 func addAssociations(req, rep *dhcpv6.Message, g guest6) {
 	for _, asked := range req.Options.IAPD() {
 		ia := &dhcpv6.OptIAPD{IaId: asked.IaId}

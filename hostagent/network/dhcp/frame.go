@@ -15,14 +15,14 @@ const (
 
 // frame is a DHCP message on Ethernet.
 type frame struct {
-	srcMAC, dstMAC net.HardwareAddr // in a reply, srcMAC is the bridge's
+	srcMAC, dstMAC net.HardwareAddr // a reply's srcMAC is that of the subnet's bridge (virtual switch)
 	src, dst       netip.Addr
 	payload        []byte
 }
 
 // parseFrame parses an Ethernet frame that holds a UDP datagram for the DHCP server's port. It does not verify
-// checksums. Guests often leave them to the network card (checksum offload), and a virtual card never fills them in for
-// traffic within the host. parseRequest checks that the MAC in the message is the frame's.
+// checksums, because guests often leave them to the network card (checksum offload), and a virtual card never fills
+// them in for traffic within the host.
 func parseFrame(b []byte) (frame, bool) {
 	if len(b) < etherLen+ipLen+udpLen || binary.BigEndian.Uint16(b[12:]) != 0x0800 {
 		return frame{}, false

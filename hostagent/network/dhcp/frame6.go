@@ -10,16 +10,16 @@ import (
 )
 
 const (
-	ip6Len = 40
+	ip6Len = 40 // in bytes
 
-	serverPort6 = 547
-	clientPort6 = 546
+	serverPort6 = 547 // the UDP port of a DHCPv6 server
+	clientPort6 = 546 // the UDP port of a DHCPv6 client
 
 	// ICMPv6 types (RFC 4861, section 4).
-	routerSolicitation  = 133
-	routerAdvertisement = 134
-	// onLinkHops is the hop limit of neighbor discovery packets. A router would decrement it, so it proves that the
-	// sender is on the same link.
+	routerSolicitation  = 133 // a guest asks for a router advertisement
+	routerAdvertisement = 134 // a router announces itself and the subnet
+	// onLinkHops is the hop limit (IPv6's TTL) that these two messages must have. It is the maximum, and any router
+	// would decrement it, so it proves that the sender is on the same link.
 	onLinkHops = 255
 )
 
@@ -27,7 +27,7 @@ const (
 type frame6 struct {
 	srcMAC, dstMAC net.HardwareAddr
 	src, dst       netip.Addr
-	protocol, hops byte
+	protocol, hops byte   // the header fields "next header" and "hop limit"
 	body           []byte // the ICMPv6 message or the UDP datagram, with its header
 }
 

@@ -13,16 +13,16 @@ import (
 
 // guest6 is a guest's interface, with the settings that it gets from router advertisements and DHCPv6.
 type guest6 struct {
-	boot      *agentpb.Boot
+	boot      *agentpb.Boot // the guest's current run, from start to stop
 	mac       net.HardwareAddr
 	subnet    netip.Prefix
 	addresses []netip.Addr
-	routed    bool // it has an IPv6 address or prefix, and therefore gets a default route
+	routed    bool // it has an IPv6 address or prefix
 	primary   bool // it is the guest's first interface
 	ipv6Only  bool // its subnet has no IPv4 block
 	mtu       int
 
-	// loadOptions sets these fields.
+	// The DNS servers, time servers and DNS search domains, which are empty until loadOptions is called.
 	dns, ntp []net.IP
 	search   []string
 }
@@ -33,7 +33,7 @@ func (g guest6) fingerprint() string {
 	return fmt.Sprint(g.boot.GetEpoch(), g.boot.GetFrom() != nil, g.addresses, g.routed, g.mtu)
 }
 
-// guestsOf returns a guest's interfaces that are attached to a subnet's bridge.
+// interfacesOf returns those interfaces of the guest b that are attached to seg, the bridge of one subnet.
 func (s *Server) guestsOf(b *agentpb.Boot, seg Segment6) (out []guest6) {
 	for _, n := range b.GetInterfaces() {
 		if n.GetSubnetId() != seg.SubnetID || n.GetVpcId() != seg.VPCID || n.GetLan() != nil {
@@ -56,7 +56,7 @@ func (s *Server) guestsOf(b *agentpb.Boot, seg Segment6) (out []guest6) {
 	return out
 }
 
-// lookup6 finds the interface with a MAC address on a subnet's bridge.
+// lookup6 finds the guest interface that has the given MAC address and is attached to seg.
 func (s *Server) lookup6(seg Segment6, mac net.HardwareAddr) (guest6, bool) {
 	for _, g := range s.guestsOf(s.cfg.Guests.BootByMAC(seg.VPCID, mac.String()), seg) {
 		if slices.Equal(g.mac, mac) {
@@ -68,10 +68,11 @@ func (s *Server) lookup6(seg Segment6, mac net.HardwareAddr) (guest6, bool) {
 
 var domainName = lazy.Regexp(`^([a-zA-Z0-9_-]{1,63}\.)*[a-zA-Z0-9_-]{1,63}$`)
 
-// loadOptions reads the IPv6 servers and the search domains from the VPC's DHCP options. AmazonProvidedDNS is normally
-// sent only by DHCPv4, which every interface has. Otherwise dhclient would replace the IPv4 resolver with the IPv6
-// resolver, which containers without IPv6 cannot reach. The exception is a guest in an IPv6-only subnet, which might
-// not run a DHCPv4 client.
+// loadOptions reads the IPv6 DNS servers, time servers and search domains from the VPC's DHCP options.
+//
+// The VPC's own resolver (providedDNS) is normally left to DHCPv4. If DHCPv6 named it too, the guest's dhclient would
+// replace the resolver's IPv4 address with its IPv6 address, which containers without IPv6 cannot reach. It is named
+// only to the primary interface in an IPv6-only subnet, whose guest might not run a DHCPv4 client.
 func (g *guest6) loadOptions(vpc *agentpb.VPC) {
 	options := vpc.GetDhcp()
 	for _, server := range options.GetDomainNameServers() {
@@ -93,6 +94,7 @@ func (g *guest6) loadOptions(vpc *agentpb.VPC) {
 	}
 }
 
+// appendIPv6 appends the address in text to list, if it is a valid IPv6 address.
 func appendIPv6(list []net.IP, text string) []net.IP {
 	if a, err := netip.ParseAddr(text); err == nil && a.Is6() {
 		return append(list, a.AsSlice())

@@ -6,22 +6,23 @@ import (
 	"slices"
 )
 
-// The resolver's addresses for guests in IPv6-only subnets, which have no route to the VPC's IPv4 block.
+// The IPv4 and IPv6 addresses of the VPC's DNS resolver for guests in IPv6-only subnets. Such guests cannot reach its
+// usual address in the VPC's IPv4 block.
 var (
 	linkLocalResolver = netip.MustParseAddr("169.254.169.253")
 	resolver6         = netip.MustParseAddr("fd00:ec2::253")
 )
 
-// providedDNS stands for the VPC's resolver in DHCP options.
+// providedDNS is the keyword for the VPC's own resolver in a VPC's list of DNS servers.
 const providedDNS = "AmazonProvidedDNS"
 
 // ipv6Only reports whether the interface is in an IPv6-only subnet. Such an interface has only a link-local IPv4
 // address, and its lease has no router (ADR 210).
 func (g *guest) ipv6Only() bool { return g.ip.IsLinkLocalUnicast() }
 
-// onLink returns the addresses that the guest reaches without a router. In an IPv6-only subnet, the primary interface
-// gets 169.254.0.0/16, so that it reaches the metadata, DNS and time services. Other interfaces get only their own
-// address, so that they do not take over that route.
+// onLinkPrefix returns the addresses that the guest reaches without a router, normally its subnet. In an IPv6-only
+// subnet, the primary interface gets 169.254.0.0/16, so that it reaches the metadata, DNS and time services. Other
+// interfaces there get only their own address, so that traffic for those services always uses the primary interface.
 func (g *guest) onLink() netip.Prefix {
 	switch {
 	case !g.ipv6Only():
@@ -32,8 +33,9 @@ func (g *guest) onLink() netip.Prefix {
 	return netip.PrefixFrom(g.ip, 32)
 }
 
-// dropUnreachableServers keeps only the link-local servers, because an IPv6-only interface cannot reach other IPv4
-// addresses. base is the resolver's address in the VPC's block, which is replaced by its link-local address.
+// dropUnreachableServers keeps only the link-local DNS and time servers, because an IPv6-only interface cannot reach
+// other IPv4 addresses. base holds the usual address of the VPC's resolver. If that is among the DNS servers,
+// linkLocalResolver replaces it.
 func (g *guest) dropUnreachableServers(base []netip.Addr) {
 	usesResolver := slices.ContainsFunc(g.dns, func(a netip.Addr) bool { return a == linkLocalResolver || slices.Contains(base, a) })
 	g.dns, g.netbios = nil, nil

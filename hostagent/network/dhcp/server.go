@@ -22,20 +22,20 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// StepAnswered is the boot step that is passed to Config.Step whenever a new lease is acknowledged. Renewals are not
-// reported.
+// StepAnswered names a milestone in a guest's startup: it has received a new DHCP lease. It is passed to Config.Step,
+// but not for renewals.
 const StepAnswered = "dhcp-answered"
 
 const (
-	serverPort = 67
-	clientPort = 68
+	serverPort = 67 // the UDP port of a DHCPv4 server
+	clientPort = 68 // the UDP port of a DHCPv4 client
 	defaultMTU = 1500
 	// leaseTime is how long a guest keeps its address without reaching this server. It is long because guests keep
 	// running while Mica is stopped. The address stays assigned to the interface in any case.
 	leaseTime = 7 * 24 * time.Hour
-	// renewTime is when a guest renews its lease and gets the current options. After rebindTime, it asks any server.
-	// Both values are those of EC2's one-hour leases. dhclient, systemd-networkd and NetworkManager obey them, but
-	// udhcpc renews after half the lease.
+	// A guest renews its lease after renewTime, and so gets the current options. If this server has not answered by
+	// rebindTime, the guest asks any server. Both values are those of EC2's one-hour leases. The DHCP clients dhclient,
+	// systemd-networkd and NetworkManager obey them, but udhcpc renews after half of leaseTime.
 	renewTime  = 30 * time.Minute
 	rebindTime = 52*time.Minute + 30*time.Second
 	// bridgeCheckInterval is how long the socket may be idle before the server checks that its bridge still exists.
@@ -43,8 +43,8 @@ const (
 	// maxRate (per second) and maxBurst limit how many requests of one interface are answered.
 	maxRate  = 10
 	maxBurst = 30
-	// maxBuckets is the number of rate limiters at which all are discarded. Nothing else removes the limiters of
-	// deleted interfaces.
+	// maxLimiters bounds the number of rate limiters. When it is reached, all of them are discarded, because nothing
+	// else removes the limiters of deleted interfaces.
 	maxBuckets = 10000
 )
 
@@ -57,7 +57,7 @@ type Guests interface {
 	VPC(vpcID string) *agentpb.VPC
 }
 
-// Config is what a Server needs from its agent.
+// Config holds what a Server needs from the host agent.
 type Config struct {
 	Guests Guests
 	// Boots returns all boots with an interface in the VPC. Only Serve6 needs it.
@@ -65,13 +65,14 @@ type Config struct {
 	// InNamespace runs fn on a thread inside the VPC's network namespace. Sockets that fn creates stay in that
 	// namespace.
 	InNamespace func(vpcID string, fn func() error) error
-	// Step records that a guest has reached StepAnswered. It may be nil.
+	// Step records that a guest has reached the milestone StepAnswered. epoch identifies the instance's current run.
+	// Step may be nil.
 	Step func(instanceID string, epoch int64, step string, at time.Time)
 	// Answered is called with the type of each answer sent (OFFER, ACK and NAK; ADVERTISE, REPLY and
 	// ROUTER-ADVERTISEMENT for IPv6), for metrics. May be nil.
 	Answered func(kind string)
 	MTU      int // the MTU of the guests' interfaces; 0 means 1500
-	// MaxMTU returns a limit for MTU that changes while the agent runs, or 0 for none. May be nil.
+	// MaxMTU returns the current upper limit for the field MTU, or 0 for no limit. It may be nil.
 	MaxMTU func() int
 	Log    *slog.Logger // nil is slog.Default()
 }
@@ -81,7 +82,7 @@ type Server struct {
 	cfg Config
 
 	mu      sync.Mutex
-	buckets map[string]*rate.Limiter // by VPC and MAC
+	buckets map[string]*rate.Limiter // the rate limiter of each interface, by VPC ID and MAC address
 }
 
 // New returns a Server.
@@ -149,7 +150,7 @@ func (s *Server) Serve(ctx context.Context, seg Segment) error {
 	return nil
 }
 
-// loop reads requests until the socket fails or its bridge is gone.
+// loop answers requests until ctx ends, the socket fails or the bridge ifc is gone.
 func (s *Server) loop(ctx context.Context, conn *packet.Conn, ifc *net.Interface, seg Segment) error {
 	buf := make([]byte, 2048)
 	for ctx.Err() == nil {
@@ -169,8 +170,8 @@ func (s *Server) loop(ctx context.Context, conn *packet.Conn, ifc *net.Interface
 	return nil
 }
 
-// checkBridge returns an error if a segment's bridge was deleted or recreated. A socket receives frames again when its
-// bridge comes back up, but never from a new bridge with the same name.
+// checkBridge returns an error if the bridge ifc was deleted or recreated. The caller then needs a new socket, because
+// a socket never receives frames from a new bridge with the same name. A bridge that is only down is no error.
 func (s *Server) checkBridge(seg Segment, ifc *net.Interface) error {
 	return s.cfg.InNamespace(seg.VPCID, func() error {
 		now, err := net.InterfaceByName(seg.Device)
@@ -181,7 +182,8 @@ func (s *Server) checkBridge(seg Segment, ifc *net.Interface) error {
 	})
 }
 
-// receive answers one frame. Invalid frames are dropped and not logged, because a guest can send anything.
+// receive answers the frame b, with own as the reply's source MAC address. Invalid frames are dropped and not logged,
+// because a guest could flood the log with them.
 func (s *Server) receive(conn *packet.Conn, own net.HardwareAddr, seg Segment, b []byte) {
 	f, ok := parseFrame(b)
 	if !ok {
@@ -214,8 +216,8 @@ func (s *Server) receive(conn *packet.Conn, own net.HardwareAddr, seg Segment, b
 	}
 }
 
-// allow applies the interface's rate limit, so that a guest that floods its bridge costs the host little more than
-// reading the frames.
+// allow reports whether a request from mac is within that interface's rate limit. The limit ensures that a flood of
+// requests costs the host little more than reading the frames.
 func (s *Server) allow(seg Segment, mac net.HardwareAddr) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -242,7 +244,7 @@ func (s *Server) lookup(seg Segment, mac net.HardwareAddr) (guest, bool) {
 	return g, g.load(vpc, seg.SubnetID)
 }
 
-// Lease describes the lease that an interface would get, for people to read.
+// Lease returns a human-readable description of the lease that the interface with a MAC address would get.
 func (s *Server) Lease(seg Segment, mac net.HardwareAddr) string {
 	g, ok := s.lookup(seg, mac)
 	if !ok {
@@ -303,9 +305,9 @@ func listen(ifc *net.Interface) (*packet.Conn, error) {
 	return packet.Listen(ifc, packet.Raw, unix.ETH_P_IP, &packet.Config{Filter: filter})
 }
 
-// reserveServerPort binds UDP port 67 on a device, and discards everything that arrives there. Requests are read from
-// the packet socket. But if the port were closed, the kernel would also answer a guest's renewal with ICMP "port
-// unreachable".
+// reserveServerPort binds UDP port 67 on a network device, and discards everything that arrives there. The server reads
+// requests from its packet socket instead. But without a bound port, the kernel would also answer a guest's renewal
+// with the ICMP error "port unreachable".
 func reserveServerPort(device string) (*os.File, error) {
 	fd, err := unix.Socket(unix.AF_INET, unix.SOCK_DGRAM|unix.SOCK_CLOEXEC, 0)
 	if err != nil {
@@ -328,7 +330,7 @@ func reserveServerPort(device string) (*os.File, error) {
 
 // guest is a guest's interface, with the settings that it gets from DHCP.
 type guest struct {
-	boot   *agentpb.Boot
+	boot   *agentpb.Boot // the guest's current run, from start to stop
 	mac    net.HardwareAddr
 	ip     netip.Addr
 	subnet netip.Prefix
@@ -337,12 +339,13 @@ type guest struct {
 	host   string // the host name, without the domain
 	mtu    int
 
-	primary      bool // it is the guest's first interface
-	ntp, netbios []net.IP
-	netbiosNode  byte
+	primary      bool     // it is the guest's first interface
+	ntp, netbios []net.IP // the time servers, and the name servers for Windows networking (NetBIOS)
+	netbiosNode  byte     // how the guest resolves NetBIOS names; 0 if not set
 }
 
-// router returns the subnet's base address plus one, as on EC2. It is also the DHCP server identifier.
+// router returns the address of the subnet's router, which is also the DHCP server's. As on EC2, it is the start of the
+// subnet plus one, such as 10.0.0.1.
 func (g *guest) router() netip.Addr { return g.subnet.Masked().Addr().Next() }
 
 // load fills in the interface's settings from its boot and VPC. It returns false if the interface does not belong to
@@ -372,7 +375,8 @@ func (g *guest) load(vpc *agentpb.VPC, subnetID string) bool {
 	if options := vpc.GetDhcp(); options != nil {
 		g.domain = options.GetDomainName()
 		g.ntp, g.netbios = ipv4Addresses(options.GetNtpServers()), ipv4Addresses(options.GetNetbiosNameServers())
-		if t := options.GetNetbiosNodeType(); t == 1 || t == 2 || t == 4 || t == 8 { // RFC 2132, 8.7
+		// The valid node types (RFC 2132, section 8.7).
+		if t := options.GetNetbiosNodeType(); t == 1 || t == 2 || t == 4 || t == 8 {
 			g.netbiosNode = byte(t)
 		}
 	}

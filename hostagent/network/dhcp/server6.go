@@ -18,14 +18,14 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// changeCheckInterval is how often a segment's interfaces are checked for changes that need a router advertisement.
+// changeCheckInterval is how often the guests' interfaces are checked for changes that need a router advertisement.
 const changeCheckInterval = 2 * time.Second
 
-// Segment6 is the bridge of a subnet with an IPv6 block.
+// Segment6 is a segment (a subnet's bridge, or virtual switch) whose subnet has an IPv6 block.
 type Segment6 struct {
 	Segment
-	CIDR   netip.Prefix
-	Router netip.Addr // link-local; it must be the same on all hosts, as guests keep their routes when they migrate
+	CIDR   netip.Prefix // the subnet's IPv6 block
+	Router netip.Addr   // the router's link-local address; the same on all hosts, because migrating guests keep their routes
 }
 
 // router6 acts as the IPv6 router and DHCPv6 server of one segment.
@@ -65,7 +65,7 @@ func (s *Server) Serve6(ctx context.Context, seg Segment6) error {
 	return nil
 }
 
-// loop answers requests and sends unsolicited advertisements, until the socket fails or its bridge is gone.
+// loop answers requests and sends periodic router advertisements, until the socket fails or the bridge is gone.
 func (l router6) loop(conn *packet.Conn, bridge *net.Interface) error {
 	send := func(f frame6, kind string) {
 		if _, err := conn.WriteTo(f.bytes(), &packet.Addr{HardwareAddr: f.dstMAC}); err != nil {
@@ -103,7 +103,7 @@ func (l router6) loop(conn *packet.Conn, bridge *net.Interface) error {
 	}
 }
 
-// guests returns the segment's interfaces on this host.
+// guests returns the interfaces of this host's guests that are attached to the segment.
 func (l router6) guests() (out []guest6) {
 	for _, b := range l.cfg.Boots(l.seg.VPCID) {
 		out = append(out, l.guestsOf(b, l.seg)...)
@@ -114,7 +114,8 @@ func (l router6) guests() (out []guest6) {
 // kindAdvertisement is what Config.Answered is called with for a router advertisement.
 const kindAdvertisement = "ROUTER-ADVERTISEMENT"
 
-// advertise returns the frame with an interface's router advertisement. It is a multicast packet in a unicast frame (RFC 6085).
+// advertisementFrame returns the frame with an interface's router advertisement. The IP destination is a multicast
+// address, as usual, but the Ethernet destination is only that interface (RFC 6085).
 func (l router6) advertise(g guest6) frame6 {
 	return frame6{
 		srcMAC: l.mac, dstMAC: g.mac, src: l.seg.Router, dst: netip.IPv6LinkLocalAllNodes(),
@@ -159,7 +160,7 @@ func (l router6) respond(b []byte) (out frame6, kind string) {
 	return out, rep.MessageType.String()
 }
 
-// Lease6 describes what an interface would get from DHCPv6 and router advertisements, for people to read.
+// Lease6 returns a human-readable description of what an interface would get from DHCPv6 and router advertisements.
 func (s *Server) Lease6(seg Segment6, mac net.HardwareAddr) string {
 	g, ok := s.lookup6(seg, mac)
 	if !ok || len(g.addresses) == 0 {

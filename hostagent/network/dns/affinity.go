@@ -10,8 +10,9 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// trackAffinity records the name of a load balancer node with zone affinity, or removes it if by is negative. Zone
-// affinity sends clients to the node in their own Availability Zone.
+// trackAffinity adds n to s.affinity if by is positive, and otherwise removes it. It ignores n unless n names a load
+// balancer node (one of a load balancer's per-zone addresses) with zone affinity. Zone affinity sends a percentage of
+// the clients to the node in their own Availability Zone.
 func (s *zoneSet) trackAffinity(n *agentpb.Name, by int) {
 	if n.GetAffinityPercent() == 0 {
 		return
@@ -48,7 +49,7 @@ func (z *zones) preferZone(m *dns.Msg, client netip.Addr) {
 	}
 }
 
-// keepNode removes the addresses of other nodes from an answer, unless that would leave it empty.
+// keepNode removes from m's answer all addresses that are not node's, unless that would leave the answer empty.
 func keepNode(m *dns.Msg, node *agentpb.Name) {
 	own := slices.DeleteFunc(slices.Clone(m.Answer), func(rr dns.RR) bool {
 		switch r := rr.(type) {

@@ -57,8 +57,8 @@ func (c *cache) get(k cacheKey) *dns.Msg {
 	return m
 }
 
-// put caches an answer for its shortest TTL. A negative answer is cached for the time in its SOA record (RFC 2308), and
-// is not cached if it has no SOA record.
+// put caches an answer for its shortest TTL. A negative answer ("no such name", or no records) is cached for the time
+// that its SOA record specifies (RFC 2308), and not at all if it has no SOA record.
 func (c *cache) put(k cacheKey, m *dns.Msg) {
 	keep := lifetime(m)
 	if keep <= 0 {
@@ -73,7 +73,7 @@ func (c *cache) put(k cacheKey, m *dns.Msg) {
 	c.entries[k] = cacheEntry{m.Copy(), now, now.Add(keep)}
 }
 
-// evict removes all expired entries. If the cache is still full, it removes an arbitrary entry.
+// evict removes all expired entries. If the cache is still full, it removes an arbitrary entry. The caller holds mu.
 func (c *cache) evict(now time.Time) {
 	for k, e := range c.entries {
 		if !now.Before(e.expires) {

@@ -13,22 +13,22 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// udpSize is the size limit of answers over UDP. DNS Flag Day 2020 recommends it, because it avoids fragmentation on
-// practically every path.
+// udpSize is the size limit of answers over UDP, in bytes. DNS vendors agreed on it (DNS Flag Day 2020), because it
+// avoids IP fragmentation on practically every path.
 const udpSize = 1232
 
 // handler answers the DNS queries of one VPC.
 type handler struct {
-	zones    *zones
-	vpc      func() *agentpb.VPC // returns the VPC's current state
-	names    nameChanges
-	records  Records // nil if the host has no hosted zones
-	cache    *cache
-	upstream *upstream
-	limits   forwardLimiter
-	rates    rateLimiters
-	answered func(rcode string, private bool)
-	boot     func(netip.Addr) *agentpb.Boot // returns the guest with an address; may be nil
+	zones    *zones                           // the records for the names of the VPC's interfaces
+	vpc      func() *agentpb.VPC              // returns the VPC's current state
+	names    nameChanges                      // returns the changes to those names
+	records  Records                          // looks up names in the users' Route 53 hosted zones; may be nil
+	cache    *cache                           // earlier answers from upstream
+	upstream *upstream                        // the host's resolvers
+	limits   forwardLimiter                   // limits the queries that wait for upstream
+	rates    rateLimiters                     // limits each interface's queries per second
+	answered func(rcode string, private bool) // counts an answer in the metrics
+	boot     func(netip.Addr) *agentpb.Boot   // returns the running guest that has an address; may be nil
 	// interfaceAt returns the ID of the interface that has an address, or "" if it is unknown.
 	interfaceAt func(netip.Addr) string
 	ctx         context.Context //nolint:containedctx // dns.Handler has none; it is Serve's
@@ -62,8 +62,8 @@ func (h *handler) ServeDNS(w dns.ResponseWriter, r *dns.Msg) {
 	_ = w.WriteMsg(m) // the guest may have disconnected
 }
 
-// answer validates a query and builds its response. If the query uses EDNS (the extension mechanism of DNS), so does
-// the response.
+// answer validates a query and builds its response. asker is the client's key from clientID. If the query uses EDNS
+// (the extension mechanism of DNS), so does the response.
 func (h *handler) answer(r *dns.Msg, asker string) *dns.Msg {
 	m := new(dns.Msg)
 	m.SetReply(r)
@@ -90,13 +90,13 @@ func (h *handler) answer(r *dns.Msg, asker string) *dns.Msg {
 	return m
 }
 
-// forward answers from the cache or the host's resolvers.
+// forward fills in m, the response to r, from the cache or the host's resolvers.
 func (h *handler) forward(r, m *dns.Msg, asker string) {
 	q := r.Question[0]
 	dnssec := r.IsEdns0() != nil && r.IsEdns0().Do()
 	key := cacheKey{dns.CanonicalName(q.Name), q.Qtype, dnssec, r.CheckingDisabled}
 	if !r.RecursionDesired {
-		m.Rcode = dns.RcodeRefused // a non-recursive query could reveal what other guests have looked up
+		m.Rcode = dns.RcodeRefused // a query that only reads the cache could reveal what other guests have looked up
 		return
 	}
 
@@ -124,8 +124,8 @@ func (h *handler) forward(r, m *dns.Msg, asker string) {
 	}
 }
 
-// clientID returns the key under which a query is counted for limits. That is the interface's ID, so all addresses of
-// an interface share one limit. An unknown address is its own key.
+// clientID returns the key under which queries from address a are counted for limits. That is the ID of a's network
+// interface, so all addresses of an interface share one limit. If the interface is unknown, the key is the address.
 func (h *handler) clientID(a netip.Addr) string {
 	if id := h.interfaceAt(a); id != "" {
 		return id
@@ -163,8 +163,8 @@ func (r *rateLimiters) allow(asker string, now time.Time) bool {
 // forwardLimiter limits the queries that are waiting for the host's resolvers.
 type forwardLimiter struct {
 	mu       sync.Mutex
-	total    int
-	byClient map[string]int
+	total    int            // the waiting queries of the whole VPC
+	byClient map[string]int // the waiting queries of each client
 }
 
 // acquire counts a new forwarded query. It returns false if the VPC or the client is at its limit.
@@ -182,6 +182,7 @@ func (l *forwardLimiter) acquire(asker string) bool {
 	return true
 }
 
+// release stops counting a query that acquire allowed.
 func (l *forwardLimiter) release(asker string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -11,11 +11,13 @@ import (
 	"github.com/micacloud/mica/proto/zone"
 )
 
-// Records returns the record sets of a name in a hosted zone. See zone.Zone.Node.
+// Records returns the record sets (records grouped by type) of a name in a hosted zone, a DNS zone that a user manages
+// in Route 53. exists is also true if only names below this name have records.
 type Records func(zoneID, name string) (sets []*agentpb.RecordSet, exists bool)
 
-// resolve answers from the VPC's own names and its hosted zones. It asks the host's resolvers for any other name,
-// including the name at the end of a CNAME chain.
+// resolve fills in m, the response to r, from the VPC's own names (those of its interfaces) and its hosted zones. It
+// asks the host's resolvers for any other name, also if that name is reached through CNAME records. asker identifies
+// the client for query limits.
 func (h *handler) resolve(r, m *dns.Msg, asker string) {
 	q, vpc := r.Question[0], h.zones.currentVPC()
 	outside := zone.Follow(q, m, func(name string) (zone.Result, bool) { return h.lookup(vpc, name, q.Qtype, asker) })
@@ -31,9 +33,9 @@ func (h *handler) resolve(r, m *dns.Msg, asker string) {
 	}
 }
 
-// lookup answers for one name, and returns false if the name must be resolved upstream. A private hosted zone overrides
-// one of the VPC's own names only if it has records for exactly that name. A zone such as "internal" must not hide the
-// instances' names.
+// lookup answers for one name, and returns false if the host's resolvers must be asked instead. A private hosted zone
+// overrides one of the VPC's own names only if it has records for exactly that name. Without this restriction, a zone
+// such as "internal" would hide all the instances' names.
 func (h *handler) lookup(vpc *agentpb.VPC, asked string, qtype uint16, asker string) (zone.Result, bool) {
 	name := dns.CanonicalName(asked)
 	own, isOwn := h.lookupOwn(vpc, asked, qtype)
@@ -58,7 +60,7 @@ func (h *handler) lookup(vpc *agentpb.VPC, asked string, qtype uint16, asker str
 	node := func(name string) ([]*agentpb.RecordSet, bool) { return h.records(hosted.Id, name) }
 	upstream := func(name string, qtype uint16) *dns.Msg { return h.askUpstream(name, qtype, asker) }
 	result := zone.Zone{Name: hosted.Name, Node: node, Region: vpc.GetRegion(), Upstream: upstream}.Lookup(asked, qtype)
-	return result, !result.Referral // a guest's stub resolver cannot follow a referral
+	return result, !result.Referral // the host's resolvers must follow a referral to other name servers, because guests cannot
 }
 
 // lookupOwn answers from the names of the VPC's interfaces.
@@ -82,8 +84,9 @@ func (h *handler) lookupOwn(vpc *agentpb.VPC, asked string, qtype uint16) (zone.
 	return zone.Result{Rcode: m.Rcode, Answer: m.Answer, Ns: m.Ns}, true
 }
 
-// standardName translates a canonical name from one of the operator's custom domains to amazonaws.com, under which the
-// VPC's names are stored. It also returns the custom domain, or "" if the name is not in one.
+// standardName translates a name in a custom domain, which the operator uses in place of amazonaws.com, to the same
+// name in amazonaws.com. The VPC's names are stored in that form. It also returns the custom domain, or "" if the name
+// is not in one. name must be lower case and end with a dot.
 func standardName(vpc *agentpb.VPC, name string) (standard, domain string) {
 	standard = name
 	for _, d := range vpc.GetCloudDomains() {
@@ -94,25 +97,26 @@ func standardName(vpc *agentpb.VPC, name string) (standard, domain string) {
 	return standard, domain
 }
 
-// isCloudName reports whether the control plane's DNS server answers for a name even though a public hosted zone
-// contains it. This applies to the names of load balancers, and to names in an operator's domain that is more specific
-// than the zone.
+// isCloudName reports whether a name below the hosted zone public is defined by Mica itself, and therefore known only
+// to the control plane's DNS server. Such a name is in one of the operator's custom domains. Either it is a load
+// balancer's name, or that domain is a subdomain of the hosted zone.
 func isCloudName(vpc *agentpb.VPC, public *agentpb.HostedZone, name string) bool {
 	standard, domain := standardName(vpc, name)
 	labels := dns.SplitDomainName(standard) // NAME.REGION.elb.amazonaws.com or NAME.elb.REGION.amazonaws.com
 	return domain != "" && (len(domain) > len(public.Name) || (len(labels) == 5 && slices.Contains(labels[1:3], "elb")))
 }
 
-// preferZone keeps only the addresses of the load balancer node in the client's Availability Zone, if the load balancer
-// has zone affinity. It looks at the addresses at the end of the answer, so it also works after CNAME records.
+// preferZone keeps only the load balancer's addresses in the client's Availability Zone, if the load balancer is set to
+// prefer that zone (zone affinity). It looks at the addresses at the end of the answer, so it also works after CNAME
+// records.
 func (h *handler) preferZone(m *dns.Msg, client netip.Addr) {
 	first := slices.IndexFunc(m.Answer, func(rr dns.RR) bool { return rr.Header().Rrtype != dns.TypeCNAME })
 	if !m.Authoritative || first < 0 || len(m.Answer)-first < 2 {
 		return
 	}
 
-	// Affinity is recorded under the standard name, so rename the first record for the lookup and restore it
-	// afterwards.
+	// Affinity is stored under the load balancer's name in amazonaws.com, so give the first record that name for the
+	// lookup, and restore it afterwards.
 	addresses, owner := &dns.Msg{MsgHdr: m.MsgHdr, Answer: m.Answer[first:]}, m.Answer[first].Header().Name
 	addresses.Answer[0].Header().Name, _ = standardName(h.zones.currentVPC(), dns.CanonicalName(owner))
 	h.zones.preferZone(addresses, client)
@@ -120,7 +124,7 @@ func (h *handler) preferZone(m *dns.Msg, client netip.Addr) {
 	m.Answer = append(m.Answer[:first], addresses.Answer...)
 }
 
-// currentVPC returns the VPC that was last passed to update, or nil.
+// currentVPC returns the VPC from which the current records were built, or nil before the first update.
 func (z *zones) currentVPC() *agentpb.VPC {
 	z.mu.RLock()
 	defer z.mu.RUnlock()

@@ -15,9 +15,9 @@ import (
 // Address6 is the resolver's address in every VPC that has an IPv6 block.
 var Address6 = netip.MustParseAddr("fd00:ec2::253")
 
-// addIPv6Name adds the AAAA and PTR records of a name, or removes them if by is -1. As on EC2, a name that contains an
-// IPv4 address (ip-10-0-0-5) has no such records. They belong to the name that is based on the instance ID, or to a
-// load balancer's name.
+// addIPv6Name adds the forward (AAAA) and reverse (PTR) records for n's IPv6 addresses, or removes them if by is -1. As
+// on EC2, the records use the name that is based on the instance ID, or a load balancer's name, and never a name such
+// as ip-10-0-0-5.
 func (s *zoneSet) addIPv6Name(n *agentpb.Name, by int) {
 	name := cmp.Or(n.GetIpv6Resource(), n.GetResource())
 	for _, text := range n.GetIpv6() {

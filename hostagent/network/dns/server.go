@@ -24,40 +24,40 @@ var LinkLocal = netip.MustParseAddr("169.254.169.253")
 
 const (
 	port = 53
-	// refreshEvery is how often the server checks whether a VPC has DNS support and which addresses its resolver has.
+	// refreshInterval is how often the server checks whether a VPC has DNS turned on and which addresses its resolver
+	// has.
 	refreshEvery = 2 * time.Second
 	// maxForwards limits the queries of one VPC that wait for the host's resolvers. maxForwardsPerClient limits those
 	// of one interface, so that one guest cannot block the others.
 	maxForwards          = 128
 	maxForwardsPerClient = 32
-	// maxRate is EC2's limit for the resolver, in packets per second for each network interface. A query counts as one
-	// packet.
+	// maxRate limits the queries per second of each network interface. EC2 has the same limit, counted in packets.
 	maxRate    = 1024
-	maxBuckets = 10000 // the number of rate limiters at which all are discarded
-	// maxTCP bounds the open TCP connections of one VPC.
+	maxBuckets = 10000 // at this many rate limiters, all are discarded, to free those of deleted interfaces
+	// maxTCPConnections bounds the open TCP connections of one VPC.
 	maxTCP = 256
 )
 
 // VPCs looks up the VPCs on this host.
 type VPCs interface {
-	// VPC returns the VPC, or nil. It returns the same pointer until the VPC changes. The names of the VPC's interfaces
-	// are either in the result or come from Names.
+	// VPC returns the VPC, or nil. It returns the same pointer until the VPC changes. The result need not list the DNS
+	// names of the VPC's interfaces, because Names can supply them.
 	VPC(vpcID string) *agentpb.VPC
-	// Names returns the interface names that were removed and added after the revision since, and the current revision,
-	// which is never 0. If all is true, the added names are the complete list. That is always the case if since is 0.
+	// Names returns the DNS names of the VPC's interfaces that were removed (gone) and added (come) after the revision
+	// since. now is the current revision, which is never 0. If all is true, come is the complete list of names. That is
+	// always the case if since is 0.
 	Names(vpcID string, since uint64) (gone, come []*agentpb.Name, now uint64, all bool)
 	// InterfaceAt returns the ID of the interface on this host that has a primary or secondary private address in the
 	// VPC, or "".
 	InterfaceAt(vpcID string, a netip.Addr) string
 }
 
-// Config is what a Server needs from its agent.
+// Config holds what a Server needs from the host agent.
 type Config struct {
 	VPCs VPCs
-	// Boot returns the boot (one run of an instance) whose interface has an address in a VPC, or nil. The function may
-	// be nil.
+	// Boot returns the running instance that has the address a in a VPC, or nil if there is none. The field may be nil.
 	Boot func(vpcID string, a netip.Addr) *agentpb.Boot
-	// Records has the contents of the VPCs' hosted zones. May be nil.
+	// Records looks up names in the VPCs' Route 53 hosted zones. It may be nil.
 	Records Records
 	// InNamespace runs fn on a thread inside the VPC's network namespace. Sockets that fn creates stay in that
 	// namespace.
@@ -66,7 +66,7 @@ type Config struct {
 	// /etc/resolv.conf, which is reread when it changes. They are queried from the process's own network namespace, not
 	// the VPC's.
 	Resolvers []string
-	// ResolvConf is read instead of /etc/resolv.conf.
+	// ResolvConf, if set, is the path of a file to read instead of /etc/resolv.conf.
 	ResolvConf string
 	// Answered is called with the code of each answer (NOERROR, NXDOMAIN, ...) and whether it
 	// was about a private name, for metrics. May be nil.
@@ -169,8 +169,8 @@ func (s *Server) serveUntilChanged(ctx context.Context, vpc *agentpb.VPC, h *han
 	return context.Cause(ctx)
 }
 
-// resolverAddresses returns the resolver's addresses in a VPC: the link-local address, the VPC's base address plus two,
-// and Address6 if the VPC has IPv6.
+// resolverAddresses returns the resolver's addresses in a VPC: the link-local address, the start of the VPC's first
+// CIDR block plus two, and Address6 if the VPC has IPv6.
 func resolverAddresses(vpc *agentpb.VPC) []netip.Addr {
 	out := []netip.Addr{LinkLocal}
 	if len(vpc.GetCidrs()) > 0 {
@@ -218,8 +218,8 @@ func (s *Server) listen(vpcID string, addrs []netip.Addr, h dns.Handler) (server
 	return servers, nil
 }
 
-// socketOptions lets a restarted agent bind the port immediately (SO_REUSEADDR), even before the address is assigned to
-// a network device (IP_FREEBIND).
+// setSocketOptions lets a restarted agent bind the port immediately (SO_REUSEADDR), even before the address is assigned
+// to a network device (IP_FREEBIND).
 func socketOptions(_, _ string, rc syscall.RawConn) error {
 	var err error
 	cerr := rc.Control(func(fd uintptr) {
@@ -249,10 +249,10 @@ func closeAll(servers []*dns.Server) {
 	}
 }
 
-// boundedListener immediately closes new connections while maxTCP connections are open.
+// boundedListener immediately closes new connections while maxTCPConnections connections are open.
 type boundedListener struct {
 	net.Listener
-	open *atomic.Int64
+	open *atomic.Int64 // counts the open connections of all listeners of one VPC
 }
 
 func (l *boundedListener) Accept() (net.Conn, error) {
@@ -272,7 +272,7 @@ func (l *boundedListener) Accept() (net.Conn, error) {
 // boundedConn is a connection that frees its slot in a boundedListener when it is closed.
 type boundedConn struct {
 	net.Conn
-	release func()
+	release func() // decrements the listener's count, at most once
 }
 
 func (c *boundedConn) Close() error {

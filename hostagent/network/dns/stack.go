@@ -9,8 +9,8 @@ import (
 )
 
 // answerStackGuest returns the address of Mica's API when an instance of a CloudFormation stack looks up AWS's host
-// name for CloudFormation. It returns nil for other queries and guests, and if an interface endpoint or a hosted zone
-// defines the name.
+// name for CloudFormation. AWS's helper scripts in the guest connect to that name. It returns nil for other queries and
+// guests, and if the VPC already defines the name, through a VPC endpoint or a Route 53 zone.
 func (h *handler) answerStackGuest(r *dns.Msg, from netip.Addr) *dns.Msg {
 	vpc := h.zones.currentVPC()
 	if len(r.Question) != 1 || h.boot == nil {

@@ -31,7 +31,7 @@ type upstream struct {
 
 	mu          sync.Mutex
 	confModTime time.Time // the modification time of confPath when it was last read
-	servers     []string
+	servers     []string  // the resolvers that were last read from confPath
 }
 
 func newUpstream(fixed []string, conf string) *upstream {
@@ -63,7 +63,8 @@ func (u *upstream) list() []string {
 	return u.servers
 }
 
-// query tries the resolvers in turn, and returns the first usable answer.
+// query tries the resolvers in turn, and returns the first definite answer. dnssec asks for DNSSEC records, and noCheck
+// turns off DNSSEC validation.
 func (u *upstream) query(ctx context.Context, q dns.Question, dnssec, noCheck bool) (*dns.Msg, error) {
 	m := new(dns.Msg)
 	m.Id = dns.Id()
@@ -94,7 +95,8 @@ func (u *upstream) query(ctx context.Context, q dns.Question, dnssec, noCheck bo
 func exchange(ctx context.Context, m *dns.Msg, server string) (*dns.Msg, error) {
 	udp := &dns.Client{Timeout: queryTimeout, UDPSize: udpSize}
 	a, _, err := udp.ExchangeContext(ctx, m, server)
-	if err == nil && a.Rcode == dns.RcodeFormatError { // the resolver does not support EDNS
+	// The resolver does not support the DNS extensions (EDNS), so ask again without them.
+	if err == nil && a.Rcode == dns.RcodeFormatError {
 		plain := m.Copy()
 		plain.Extra = nil
 		a, _, err = udp.ExchangeContext(ctx, plain, server)
@@ -110,7 +112,7 @@ func exchange(ctx context.Context, m *dns.Msg, server string) (*dns.Msg, error) 
 	return a, err
 }
 
-// usable reports whether a is a definite answer to q: success or "no such name". After any other response, the next
+// isDefiniteAnswer reports whether a answers q with success or "no such name". After any other response, the next
 // resolver is tried.
 func usable(q, a *dns.Msg) bool {
 	return a.Response && len(a.Question) == 1 && a.Question[0].Qtype == q.Question[0].Qtype &&

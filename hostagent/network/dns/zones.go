@@ -15,18 +15,19 @@ import (
 // privateTTL is how long guests may cache private names, in seconds, as on EC2.
 const privateTTL = 60
 
-// API is the name by which guests find the cloud's API, in every VPC.
+// API is the host name by which guests reach Mica's API, in every VPC.
 const API = "api.mica.internal"
 
-// isAPI reports whether a canonical name is the API's name or a subdomain of it, as used for S3 buckets.
+// isAPI reports whether name is the API's name or a subdomain of it, as used for S3 buckets. name must be canonical:
+// lower case, with a final dot.
 func isAPI(name string) bool { return name == API+"." || strings.HasSuffix(name, "."+API+".") }
 
 // metadataAddress is the address of both the metadata service and the API.
 var metadataAddress = netip.MustParseAddr("169.254.169.254")
 
-// zones holds one VPC's own names: the zone of its domain, the reverse zones of its CIDR blocks, and individual names
-// outside both. An example of the latter is an instance's public name, which resolves to its private address inside the
-// VPC.
+// zones holds the DNS records that Mica creates for one VPC: the names in the VPC's domain, the reverse lookup names of
+// its addresses, and some names outside its domain. For example, an instance's public name resolves to its private
+// address inside the VPC.
 type zones struct {
 	mu      sync.RWMutex
 	current *zoneSet // nil before the first update
@@ -35,7 +36,7 @@ type zones struct {
 // zoneSet holds the records for one version of a VPC. Names are lower case and fully qualified.
 type zoneSet struct {
 	vpc          *agentpb.VPC
-	revision     uint64              // the revision of the interface names that was last applied
+	revision     uint64              // the last revision from nameChanges that the records include
 	domain       string              // the domain of private names; empty if there is none
 	publicDomain string              // the domain of public names; empty if there is none
 	dhcpDomain   string              // the domain from the VPC's DHCP options, if it differs from domain
@@ -44,17 +45,19 @@ type zoneSet struct {
 	descendants  map[string]int      // for each parent name within the domain, the number of names below it that have records
 	ranges       []netip.Prefix      // the VPC's IPv4 blocks
 
-	affinity map[string][]*agentpb.Name // load balancer nodes with zone affinity, by name
+	// By name, the per-zone addresses of load balancers that prefer a client's Availability Zone.
+	affinity map[string][]*agentpb.Name
 }
 
-// record is one address of a name. It is reference-counted, because several interface names can produce the same
-// record.
+// record is one address of a name. It is reference-counted, because several entries in a VPC's list of names can
+// produce the same record.
 type record struct {
 	ip         netip.Addr
 	references int
 }
 
-// nameChanges returns the changes to the names of a VPC's interfaces after a revision. See VPCs.Names.
+// nameChanges returns the names of a VPC's interfaces that were removed (gone) and added (come) after the revision
+// since, and the current revision (now). If all is true, come is the complete list.
 type nameChanges func(since uint64) (gone, come []*agentpb.Name, now uint64, all bool)
 
 // update brings the records up to date. It rebuilds them if the VPC has changed, and otherwise applies only the names
@@ -90,7 +93,7 @@ func (z *zones) update(vpc *agentpb.VPC, names nameChanges) {
 	}
 }
 
-// newZoneSet builds the records of a VPC, at the revision now of its interface names.
+// newZoneSet builds the records for the names that vpc lists. now becomes the set's revision.
 func newZoneSet(vpc *agentpb.VPC, now uint64) *zoneSet {
 	s := &zoneSet{vpc: vpc, revision: now, forward: map[string][]record{}, reverse: map[string][]string{}, descendants: map[string]int{}}
 	s.affinity = map[string][]*agentpb.Name{}
@@ -116,7 +119,7 @@ func newZoneSet(vpc *agentpb.VPC, now uint64) *zoneSet {
 		s.addName(n, 1)
 	}
 	s.add(API, "", metadataAddress, 1)
-	if s.domain != "" { // EC2's name of the metadata service
+	if s.domain != "" { // as on EC2, "instance-data" is a name for the metadata service
 		s.add("instance-data."+s.domain, "", metadataAddress, 1)
 	}
 	return s
@@ -141,7 +144,7 @@ func (s *zoneSet) addName(n *agentpb.Name, by int) {
 	s.addPTR(qualify(n.GetHost(), s.domain), ip, by)
 }
 
-// addPTR adds the PTR record of an address, or removes it if by is -1. An empty host name adds nothing.
+// addPTR adds the reverse lookup (PTR) record from ip to host, or removes it if by is -1. An empty host adds nothing.
 func (s *zoneSet) addPTR(host string, ip netip.Addr, by int) {
 	arpa, err := dns.ReverseAddr(ip.String())
 	if host == "" || err != nil {
@@ -157,7 +160,8 @@ func (s *zoneSet) addPTR(host string, ip netip.Addr, by int) {
 	}
 }
 
-// qualify returns the canonical form of a name. It appends the domain if the name is a single label.
+// qualify returns a name in lower case and with a final dot. It appends the domain if the name is a single word,
+// without dots.
 func qualify(name, domain string) string {
 	if name == "" {
 		return ""
@@ -195,7 +199,7 @@ func (s *zoneSet) add(name, domain string, ip netip.Addr, by int) {
 	}
 }
 
-// countInParents adds by to the descendant count of every name between name and the domain.
+// countInParents adds by (1 or -1) to s.descendants for every parent of name that is below the VPC's domain.
 func (s *zoneSet) countInParents(name string, by int) {
 	if s.domain == "" || !dns.IsSubDomain(s.domain, name) {
 		return
@@ -207,8 +211,8 @@ func (s *zoneSet) countInParents(name string, by int) {
 	}
 }
 
-// publicAddress extracts the address from one of the region's public names, such as ec2-203-0-113-5. A public name from
-// outside the VPC resolves to this address, as it does on the internet.
+// publicAddress extracts the address from an instance's public name, such as ec2-203-0-113-5 in publicDomain. The
+// public name of an instance in another VPC resolves to this address, as it does on the internet.
 func (s *zoneSet) publicAddress(name string) (netip.Addr, bool) {
 	if s.publicDomain == "" {
 		return netip.Addr{}, false
@@ -264,6 +268,7 @@ func (z *zones) answer(q dns.Question, m *dns.Msg) bool {
 	return true
 }
 
+// answerForward adds the addresses of name to m, or marks m as "no such name".
 func (s *zoneSet) answerForward(name string, q dns.Question, m *dns.Msg) {
 	records, ok := s.forward[name]
 	if !ok && name != s.domain && s.descendants[name] == 0 { // a name without records still exists if it has descendants
@@ -278,6 +283,7 @@ func (s *zoneSet) answerForward(name string, q dns.Question, m *dns.Msg) {
 	}
 }
 
+// answerReverse adds the host name for a reverse lookup name to m, or marks m as "no such name".
 func (s *zoneSet) answerReverse(name string, q dns.Question, m *dns.Msg) {
 	hosts := s.reverse[name]
 	switch {
@@ -314,12 +320,13 @@ func (s *zoneSet) isReverse(name string) bool {
 	return false
 }
 
+// recordHeader returns the header for a record of the given type, with privateTTL.
 func header(name string, kind uint16) dns.RR_Header {
 	return dns.RR_Header{Name: name, Rrtype: kind, Class: dns.ClassINET, Ttl: privateTTL}
 }
 
-// soa returns the SOA record for negative answers, which says how long they may be cached. The time is short, because a
-// launch can create the name at any moment.
+// soa returns the SOA (start of authority) record that accompanies a negative answer and says how long it may be
+// cached. The time is short, because launching an instance can create the name at any moment.
 func soa(zone string) dns.RR {
 	return &dns.SOA{
 		Hdr: dns.RR_Header{Name: zone, Rrtype: dns.TypeSOA, Class: dns.ClassINET, Ttl: 5},

@@ -14,29 +14,30 @@ const DefaultFormat = "${version} ${account-id} ${interface-id} ${srcaddr} ${dst
 
 // Interface is a network interface whose flows are logged.
 type Interface struct {
+	// The interface's ID, and the IDs of what it belongs to. ZoneID is that of its Availability Zone.
 	ID, Account, VPC, Subnet, Instance, Region, ZoneID string
 
 	Primary   netip.Addr     // the primary private IPv4 address
 	Addresses []netip.Addr   // all private IPv4 addresses and IPv6 addresses
-	Prefixes  []netip.Prefix // delegated IPv6 prefixes, each a /80
+	Prefixes  []netip.Prefix // whole IPv6 ranges that are assigned to the interface, each a /80
 	VPCBlocks []netip.Prefix // the CIDR blocks of the interface's VPC
 }
 
 // The values of the fields "action" and "log-status", as on EC2.
 const (
-	Accept   = "ACCEPT"
-	Reject   = "REJECT"
-	statusOK = "OK"
-	noData   = "NODATA"
-	skipData = "SKIPDATA"
+	Accept   = "ACCEPT"   // the firewall allowed the traffic
+	Reject   = "REJECT"   // the firewall dropped the traffic
+	statusOK = "OK"       // the record describes traffic
+	noData   = "NODATA"   // the interface had no traffic in the interval
+	skipData = "SKIPDATA" // some of the interval's traffic is missing from the log
 )
 
 // recordKey identifies the packets that are aggregated into one record.
 type recordKey struct {
 	Src, Dst netip.AddrPort
-	Protocol uint8
-	Action   string
-	Egress   bool
+	Protocol uint8  // the IP protocol number
+	Action   string // Accept or Reject
+	Egress   bool   // the traffic leaves the interface
 }
 
 // recordTotals is the aggregated traffic of one record.
@@ -53,7 +54,8 @@ var fieldVersions = map[string]int{
 	"pkt-src-aws-service": 5, "pkt-dst-aws-service": 5, "flow-direction": 5, "traffic-path": 5,
 }
 
-// fields splits a format into the names of its fields.
+// fieldNames splits a format such as "${srcaddr} ${dstaddr}" into the names of its fields. An empty format means
+// DefaultFormat.
 func fields(format string) []string {
 	var out []string
 	for _, f := range strings.Fields(cmp.Or(format, DefaultFormat)) {
@@ -102,7 +104,7 @@ func interfaceField(name string, version int, i *Interface) string {
 	return ""
 }
 
-// windowField returns a record's time or status field, or "" for other fields.
+// timeOrStatusField returns a record's time or status field, or "" for other fields.
 func windowField(name string, s recordTotals, status string) string {
 	switch name {
 	case "start":
@@ -151,15 +153,15 @@ func flowField(name string, i *Interface, k recordKey, s recordTotals) string {
 	case "traffic-path":
 		return i.trafficPath(k)
 	case "tcp-flags":
-		if k.Action == Reject { // the kernel's connection tracking does not keep the flags of accepted packets
-			return strconv.Itoa(int(s.Flags & 0b10111)) // FIN, SYN, RST, and ACK for SYN-ACK
+		if k.Action == Reject { // flags are known only for rejected packets, because accepted traffic is read from counters
+			return strconv.Itoa(int(s.Flags & 0b10111)) // EC2 reports only FIN, SYN, RST and the ACK of a SYN-ACK
 		}
 	}
 	return ""
 }
 
-// recordedAddress returns an address as the fields srcaddr and dstaddr show it. All of the interface's own IPv4
-// addresses appear as its primary address.
+// recordedAddress returns an address as the fields srcaddr and dstaddr show it. As on EC2, all of the interface's own
+// IPv4 addresses appear as its primary address.
 func (i *Interface) recordedAddress(a netip.Addr) netip.Addr {
 	if a.Is4() && i.hasAddress(a) {
 		return i.Primary

@@ -17,24 +17,25 @@ import (
 )
 
 // maxRecords limits the records of one interface in one interval, so that a guest that scans the network cannot exhaust
-// memory. Further records are dropped, and the interval gets a SKIPDATA line.
+// memory. Further records are dropped, and a line with the status SKIPDATA says so.
 const maxRecords = 10000
 
-// Log is one flow log.
+// Log describes one flow log: which interfaces and traffic it covers, and how its records are written.
 type Log struct {
 	ID       string
-	Folder   string        // below the host's flow log folder
+	Folder   string        // where its files go, relative to the host's directory for flow logs
 	Traffic  string        // ACCEPT, REJECT or ALL
 	Format   string        // in EC2's syntax; empty means DefaultFormat
 	Interval time.Duration // how long traffic is aggregated
 	Header   bool          // files begin with the names of the fields
-	Token    string        // set if the records also go to a bucket
+	Token    string        // accompanies uploads of the records to an S3 bucket; empty if there is no bucket
 
 	Interfaces []Interface // the logged interfaces on this host
 }
 
 // File holds the lines to append to one interface's file of a flow log.
 type File struct {
+	// Log and Interface are IDs. Folder and Token are the flow log's. Header is the first line of a new file, or empty.
 	Log, Folder, Interface, Header, Token string
 	Lines                                 []string
 }
@@ -42,11 +43,11 @@ type File struct {
 // Recorder aggregates the flows of one VPC. It is not safe for concurrent use.
 type Recorder struct {
 	logs     []Log
-	byAddr   map[netip.Addr][]loggedInterface
-	byPrefix map[netip.Prefix][]loggedInterface
-	windows  map[windowKey]*window
-	last     map[flowKey]counts // each connection's counters at the last poll
-	first    bool               // the next poll is the first; its counts are from earlier traffic and are not logged
+	byAddr   map[netip.Addr][]loggedInterface   // the logged interfaces that have each address
+	byPrefix map[netip.Prefix][]loggedInterface // the logged interfaces that have each IPv6 prefix
+	windows  map[windowKey]*window              // the records that are still being collected
+	last     map[flowKey]counts                 // each connection's counters at the last call of Observe
+	first    bool                               // Observe has not been called yet; its first counters include older traffic, so they are not logged
 }
 
 // loggedInterface is an interface in one of the logs.
@@ -55,7 +56,7 @@ type loggedInterface struct {
 	nic *Interface
 }
 
-// windowKey is a log's ID and an interface's ID.
+// windowKey identifies a window by a flow log's ID and a network interface's ID.
 type windowKey struct{ log, nic string }
 
 // window holds the records of one interface and log during the current interval.
@@ -65,14 +66,14 @@ type window struct {
 	skipped bool // some traffic is missing from the records
 }
 
-// flowKey identifies a tracked connection between the endpoints a and b.
+// flowKey identifies a connection between the endpoints a and b in the kernel's connection tracking table.
 type flowKey struct {
-	id       uint32
+	id       uint32 // the kernel's ID for the connection
 	protocol uint8
 	a, b     netip.AddrPort
 }
 
-// counts are a connection's counters in each direction.
+// counts are a connection's packet and byte counters: ab from endpoint a to b, and ba for the reverse direction.
 type counts struct{ ab, ba conntrack.Count }
 
 // NewRecorder returns a Recorder that logs nothing yet.
@@ -80,8 +81,8 @@ func NewRecorder() *Recorder {
 	return &Recorder{windows: map[windowKey]*window{}, last: map[flowKey]counts{}, first: true}
 }
 
-// Set replaces the logs. Interfaces that remain keep their current windows. Set returns the final records of the
-// interfaces that were removed.
+// Set replaces the flow logs. Interfaces that are still logged keep the records collected so far. Set returns the final
+// records of the interfaces that are no longer logged.
 func (r *Recorder) Set(logs []Log, now time.Time) (last []File) {
 	before := r.logs
 	r.logs, r.byAddr, r.byPrefix = logs, map[netip.Addr][]loggedInterface{}, map[netip.Prefix][]loggedInterface{}
@@ -159,7 +160,7 @@ func (r *Recorder) Rejected(p conntrack.Reject, now time.Time) {
 	r.add(recordKey{Src: p.Src, Dst: p.Dst, Protocol: p.Protocol, Action: Reject}, conntrack.Count{Packets: 1, Bytes: uint64(p.Bytes)}, p.TCPFlags, now)
 }
 
-// Lost records that events from the kernel were lost, which makes all current windows incomplete.
+// Lost notes that events from the kernel were lost, so that every interface's current interval is marked as incomplete.
 func (r *Recorder) Lost() {
 	for _, w := range r.windows {
 		w.skipped = true
@@ -191,6 +192,7 @@ func (r *Recorder) add(k recordKey, c conntrack.Count, flags uint8, now time.Tim
 	}
 }
 
+// add adds the traffic c and the TCP flags to the record k. It creates the record unless the window is full.
 func (w *window) add(k recordKey, c conntrack.Count, flags uint8, now time.Time) {
 	s := w.records[k]
 	if s == nil {
@@ -204,8 +206,8 @@ func (w *window) add(k recordKey, c conntrack.Count, flags uint8, now time.Time)
 	s.Packets, s.Bytes, s.End, s.Flags = s.Packets+c.Packets, s.Bytes+c.Bytes, now, s.Flags|flags
 }
 
-// Flush closes the windows whose interval has ended, and returns their lines. With all set, it closes every window, for
-// a shutdown.
+// Flush returns the lines of the windows whose interval has ended, and starts their next interval. If all is true, it
+// does so for every window, as is needed at shutdown.
 func (r *Recorder) Flush(now time.Time, all bool) []File {
 	var out []File
 	for l := range r.logs {
@@ -223,6 +225,7 @@ func (r *Recorder) Flush(now time.Time, all bool) []File {
 	return out
 }
 
+// file returns the window's lines, together with what is needed to write them to the interface's file.
 func (w *window) file(log *Log, nic *Interface, now time.Time) File {
 	names := fields(log.Format)
 	f := File{Log: log.ID, Folder: log.Folder, Token: log.Token, Interface: nic.ID, Lines: w.lines(names, nic, now)}

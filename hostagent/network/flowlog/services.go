@@ -23,8 +23,8 @@ func (k recordKey) isForServices() bool {
 	return isDHCP || isService(k.Src.Addr()) || isService(k.Dst.Addr())
 }
 
-// isForResolver reports whether a flow goes to or from the DNS resolver's address within the CIDR block of an
-// interface's VPC.
+// isForResolver reports whether a flow goes to or from the DNS resolver at its second address, which is inside the CIDR
+// block of nic's VPC (such as 10.0.0.2).
 func (k recordKey) isForResolver(nic *Interface) bool {
 	resolver := plan.DNSOf(plan.VPC{CIDRs: nic.VPCBlocks})
 	return k.Src.Addr() == resolver || k.Dst.Addr() == resolver

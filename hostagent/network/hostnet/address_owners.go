@@ -9,18 +9,18 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// addressOwners identifies the guest that is calling a service from its source address. That is safe because the
-// kernel's anti-spoofing rules bind each address to one guest. When an address is reassigned, the previous guest can
-// still use it until those rules are updated. During that time, the address has no owner.
+// addressOwners identifies the guest that is calling the metadata service by its source address. That is safe because
+// firewall rules let only one guest send from each address. When an address is reassigned, the previous guest can still
+// use it until those rules are updated. During that time, the address identifies no guest.
 type addressOwners struct {
-	guests
+	guests // looks up guests in the assignments (what the control plane wants on this host)
 
 	mu   sync.Mutex
-	vpcs map[string]*assigned.Index // by VPC ID: the assignments that the kernel currently enforces
+	vpcs map[string]*assigned.Index // by VPC ID: the assignments from which the VPC's current firewall rules were built
 }
 
-// markApplied records that the kernel now enforces the assignments in x, in each planned VPC for which applied returns
-// true. The other planned VPCs keep their previous index.
+// markApplied records that a VPC's firewall rules now match the assignments x. It does so for each VPC in planned for
+// which applied returns true. The other VPCs in planned keep their previous assignments, and the rest are forgotten.
 func (h *addressOwners) markApplied(planned []plan.VPC, x *assigned.Index, applied func(vpcID string) bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -34,8 +34,8 @@ func (h *addressOwners) markApplied(planned []plan.VPC, x *assigned.Index, appli
 	h.vpcs = next
 }
 
-// Boot returns the guest that has an address both in the current assignments and in the kernel, or nil. It implements
-// imds.Guests.
+// Boot returns the running guest that has the address ip according to both the current assignments and the firewall
+// rules, or nil. The metadata service calls it through the interface imds.Guests.
 func (h *addressOwners) Boot(vpcID string, ip netip.Addr) *agentpb.Boot {
 	h.mu.Lock()
 	x := h.vpcs[vpcID]

@@ -33,8 +33,8 @@ func (n *Network) Answers(ctx context.Context, i *agentpb.Interface) (answers bo
 	return answers, err
 }
 
-// sendARP sends one ARP request through a guest's tap device, with the subnet router's addresses as the sender. It
-// waits for the reply until ctx ends.
+// sendARP sends one ARP request through a guest's tap device (the host's end of its network card), with the subnet
+// router's addresses as the sender. It reports whether the guest replies before ctx ends.
 func sendARP(ctx context.Context, bridge, tap string, i *agentpb.Interface) (bool, error) {
 	guestMAC, errMAC := net.ParseMAC(i.Mac)
 	guestIP, errIP := netip.ParseAddr(i.PrivateIp)
@@ -50,7 +50,8 @@ func sendARP(ctx context.Context, bridge, tap string, i *agentpb.Interface) (boo
 	defer socket.Close()
 	defer context.AfterFunc(ctx, func() { _ = socket.SetReadDeadline(time.Now()) })()
 
-	// The EtherType, and the start of an ARP packet for IPv4 over Ethernet (RFC 826), up to the operation's last byte.
+	// header follows the two MAC addresses of a frame. It holds the EtherType for ARP and the fixed start of an ARP
+	// packet for IPv4 over Ethernet (RFC 826). The next byte tells a request from a reply.
 	header := []byte{0x08, 0x06, 0, 1, 0x08, 0, 6, 4, 0}
 	const request, reply, macs = 1, 2, 12
 	frame := slices.Concat[[]byte](guestMAC, routerMAC, header, []byte{request},
@@ -92,7 +93,8 @@ func routerAddresses(bridge string) (net.HardwareAddr, net.IP, error) {
 }
 
 // packetSocket opens a raw socket that receives all frames of a network device. A socket for only ARP would receive
-// nothing on a bridge port, because the bridge takes frames before the kernel delivers them by protocol.
+// nothing from a device that is attached to a bridge, because the kernel hands frames to the bridge before it delivers
+// them to sockets for one protocol.
 func packetSocket(name string) (*os.File, error) {
 	link, err := net.InterfaceByName(name)
 	if err != nil {

@@ -5,7 +5,9 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// forwarders converts the load balancer nodes that send packets with their clients' source addresses into a VPC.
+// forwarders converts v's forwarders to their form in the network plan. A forwarder is a load balancer node (a load
+// balancer's presence in one subnet) that keeps the client's address as the source of the packets that it sends to
+// targets.
 func (r *parser) forwarders(v *agentpb.VPC) (out []plan.Forwarder) {
 	for _, f := range v.Forwarders {
 		out = append(out, plan.Forwarder{ID: f.Id, SubnetID: f.SubnetId, PrivateIP: r.addr(f.Id, f.PrivateIp), Groups: f.Groups})
@@ -13,17 +15,18 @@ func (r *parser) forwarders(v *agentpb.VPC) (out []plan.Forwarder) {
 	return out
 }
 
-// addServiceLink adds the link between a PrivateLink endpoint's node and the service's load balancer node to the VPC.
-// An endpoint without a link accepts no connections.
+// addServiceLink adds a PrivateLink connection to v: a direct link from node, the network interface of a VPC endpoint,
+// to the load balancer of the service behind that endpoint. It adds nothing until the service's owner has accepted the
+// endpoint.
 func (r *parser) addServiceLink(v *plan.VPC, node *agentpb.NATGateway) {
 	if l, eni := node.GetServiceLink(), node.GetInterface().GetId(); l.GetNode() != "" {
 		v.ServiceLinks = append(v.ServiceLinks, plan.ServiceLink{Endpoint: eni, Node: l.Node, Address: r.addr(eni, l.Address), Filtered: l.Filtered})
 	}
 }
 
-// omitForwarders removes the forwarders (load balancer nodes that preserve client addresses) if this kernel does not
-// support their rules. Otherwise the kernel would reject the VPC's whole rule set. Such a host does not report the
-// feature client-address, so no node sends it packets with a client's address.
+// omitForwarders removes the forwarders if this kernel does not support their firewall rules, because the kernel would
+// then reject the VPC's whole rule set. The rules are not missed: such a host does not report the feature
+// "client-address", so no load balancer sends it packets with a client's source address.
 func (p *planner) omitForwarders(vpcs []plan.VPC) {
 	for i := range vpcs {
 		if len(vpcs[i].Forwarders) > 0 && p.supportsForwarders != nil && !p.supportsForwarders() {

@@ -12,12 +12,13 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// serveBalancer runs a load balancer node until ctx ends.
+// serveBalancer runs a load balancer node (its proxy and health checks for one subnet) until ctx ends. eni is the ID of
+// the node's network interface.
 func (n *Network) serveBalancer(ctx context.Context, vpc, eni string) error {
 	node := n.cfg.Set.Item("nat/" + eni).GetNat()
 	id := node.GetId()
 	if works, _ := n.kernel.NATState(vpc, eni); !works || id == "" {
-		return nil // the node's namespace is not ready; the service is restarted shortly
+		return nil // the node's network namespace is not ready; the caller tries again shortly
 	}
 
 	defer n.cfg.ReportNode(eni, nil)
@@ -30,7 +31,8 @@ func (n *Network) serveBalancer(ctx context.Context, vpc, eni string) error {
 		Report:         func(s *agentpb.NodeStatus) { n.cfg.ReportNode(eni, s) },
 		Measured:       n.cfg.Measured,
 		WriteLog: func(folder string, lines []string) error {
-			// Keep the old value for the last lines, which arrive after the node is unassigned.
+			// Refresh node, unless it has been removed from this host. The last log lines arrive after the removal, and
+			// still need its settings.
 			if now := n.cfg.Set.Item("nat/" + eni).GetNat(); now.GetBalancer() != nil {
 				node = now
 			}
@@ -42,8 +44,8 @@ func (n *Network) serveBalancer(ctx context.Context, vpc, eni string) error {
 	})
 }
 
-// addAllowAllGroup puts an interface into a new security group that allows all traffic. It is for network load
-// balancers, which need not have security groups.
+// addAllowAllGroup puts an interface into a new security group that allows all traffic. It is for a network load
+// balancer without security groups, whose interface would otherwise allow no traffic at all.
 func addAllowAllGroup(v *plan.VPC, i *plan.Interface) {
 	all := []plan.Rule{{ID: "open", Protocol: plan.ProtocolAll, CIDR: netip.PrefixFrom(netip.IPv4Unspecified(), 0), FromPort: -1, ToPort: -1, ICMPType: -1, ICMPCode: -1}}
 	if len(i.IPv6) > 0 {

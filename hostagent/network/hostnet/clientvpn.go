@@ -12,7 +12,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// clientVPN converts a VPN server to its form in the network plan. It returns nil if v is nil.
+// clientVPN converts a VPN server's settings to their form in the network plan, the description of the host's wanted
+// devices and firewall rules. It returns nil if v is nil.
 func (r *parser) clientVPN(v *agentpb.ClientVPN) *plan.ClientVPN {
 	if v == nil {
 		return nil
@@ -34,7 +35,7 @@ func (r *parser) clientVPN(v *agentpb.ClientVPN) *plan.ClientVPN {
 func (n *Network) serveVPN(ctx context.Context, vpc, eni string) error {
 	node := n.cfg.Set.Item("nat/" + eni).GetNat()
 	if works, _ := n.kernel.NATState(vpc, eni); !works || node.GetClientVpn() == nil {
-		return nil // the server's namespace is not ready; the service is restarted shortly
+		return nil // the server's network namespace is not ready; the caller tries again shortly
 	}
 
 	server := clientvpn.New(clientvpn.Config{
@@ -44,7 +45,8 @@ func (n *Network) serveVPN(ctx context.Context, vpc, eni string) error {
 		Report:      func(s *agentpb.NodeStatus) { n.cfg.ReportNode(eni, s) },
 	})
 
-	if pool := n.cfg.lanPool(); pool.IsValid() { // the address may have moved here from another host
+	// Tell the LAN by ARP that the server's address is here, in case it was on another host.
+	if pool := n.cfg.lanPool(); pool.IsValid() {
 		go announce(&agentpb.Boot{Interfaces: []*agentpb.Interface{{PublicIp: node.ClientVpn.Address}}}, pool)
 	}
 
@@ -54,7 +56,8 @@ func (n *Network) serveVPN(ctx context.Context, vpc, eni string) error {
 	return server.Run(ctx)
 }
 
-// sweepVPNs stops the VPN servers that are neither assigned to this host nor among the wanted services.
+// sweepVPNs stops the VPN servers that the control plane no longer assigns to this host, unless they are still in
+// wanted, the network services that should run.
 func (n *Network) sweepVPNs(wanted map[string]func(context.Context) error) {
 	err := clientvpn.Sweep(n.cfg.RunDir, func(eni string) bool {
 		return n.cfg.Set.Item("nat/"+eni).GetNat().GetClientVpn() != nil || wanted["vpn/"+eni] != nil
@@ -78,7 +81,8 @@ func (n *Simulated) VPNConnections(*agentpb.VPNConnections) (*agentpb.VPNConnect
 	return &agentpb.VPNConnectionList{}, nil
 }
 
-// addLoggedVPNs adds the interfaces of the VPN servers that a flow log covers.
+// addLoggedVPNs adds the network interfaces of the VPN servers that the flow log f covers to byVPC, whose keys are VPC
+// IDs.
 func addLoggedVPNs(byVPC map[string][]flowlog.Interface, set *assigned.Set, f *agentpb.FlowLog) {
 	for _, node := range set.NATs() {
 		v, n := node.GetClientVpn(), node.GetInterface()

@@ -11,7 +11,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// newSpeaker creates the BGP speaker, which announces the routes to this host's guests.
+// newSpeaker creates the BGP speaker, which tells the operator's routers which guest addresses are reached through this
+// host.
 func newSpeaker(c *Config) *bgp.Speaker {
 	return bgp.New(bgp.Config{
 		Settings: c.BGP, RunDir: c.RunDir, RouterID: c.routerID, Changed: c.edgeChanged, Log: c.Log,
@@ -19,15 +20,16 @@ func newSpeaker(c *Config) *bgp.Speaker {
 	})
 }
 
-// edgeChanged makes the host report its status, because the result of Edge has changed.
+// edgeChanged makes the host report its status, because the state of its BGP sessions or its outside IPv6 connectivity
+// has changed.
 func (c *Config) edgeChanged() {
 	if c.StatusChanged != nil {
 		c.StatusChanged()
 	}
 }
 
-// routerID returns the BGP router ID: the source address that this host uses to reach an IPv4 peer. Without such a
-// peer, it derives an ID in 10.0.0.0/8 from the host's ID.
+// routerID returns the IPv4 address that identifies this host in BGP: the source address that it uses to reach a router
+// in c.BGP.Peers. If no router is reached over IPv4, it derives an ID in 10.0.0.0/8 from the host's ID.
 func (c *Config) routerID() netip.Addr {
 	for _, p := range c.BGP.Peers {
 		if source := kernel.SourceFor(p.Address); source.Is4() {
@@ -38,7 +40,8 @@ func (c *Config) routerID() netip.Addr {
 	return netip.AddrFrom4([4]byte{10, sum[0], sum[1], sum[2]})
 }
 
-// Edge describes the host's connection to the networks outside the cloud.
+// Edge returns the status of the host's connection to the networks outside the cloud: its BGP sessions and its IPv6
+// connectivity.
 func (n *Network) Edge() *agentpb.EdgeStatus {
 	status := n.speaker.Status()
 	out := &agentpb.EdgeStatus{BgpProblem: strings.ToValidUTF8(status.Problem, "?")}
@@ -49,7 +52,7 @@ func (n *Network) Edge() *agentpb.EdgeStatus {
 	return out
 }
 
-// Edge describes a simulated host, which runs no BGP daemon.
+// Edge returns the status of a simulated host's connection to outside networks. Such a host runs no BGP daemon.
 func (n *Simulated) Edge() *agentpb.EdgeStatus {
 	out := &agentpb.EdgeStatus{}
 	if len(n.cfg.BGP.Peers) > 0 {

@@ -17,15 +17,16 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// maxSilentPeers limits how many unresponsive hosts an EncryptionStatus lists.
+// maxSilentPeers limits how many hosts an EncryptionStatus lists as not having completed the WireGuard handshake.
 const maxSilentPeers = 32
 
+// assignedEncryption returns the control plane's settings for encrypting traffic between hosts, or nil.
 func assignedEncryption(set *assigned.Set) *agentpb.Encryption {
 	return set.Item("encryption/all").GetEncryption()
 }
 
-// encryptionInput converts the encryption settings from the control plane, which may be nil, to their form in the
-// network plan.
+// encryptionInput converts the encryption settings from the control plane, which may be nil, to the form from which the
+// kernel's tunnels are configured.
 func (c *Config) encryptionInput(e *agentpb.Encryption) plan.Encryption {
 	out := plan.Encryption{Underlay: c.Underlay, Port: c.WireGuardPort, Send: e.GetSend(), Accept: e.GetAccept(), Probe: e.GetProbe()}
 	for _, p := range e.GetPeers() {
@@ -45,20 +46,20 @@ func (c *Config) encryptionInput(e *agentpb.Encryption) plan.Encryption {
 
 // encryptionState is the outcome of the last attempt to set up the WireGuard tunnels between hosts.
 type encryptionState struct {
-	recheck bool // a full check is due; guarded by Network.applying
+	recheck bool // apply the settings again even if they are unchanged; guarded by Network.applying
 
 	mu    sync.Mutex
 	tried *agentpb.Encryption // the settings of the last attempt
-	err   error
-	step  int64 // the last rollout step that both the tunnels and the host's firewall have applied
-	mtu   int   // the guests' MTU; 0 without encryption
+	err   error               // the error of that attempt
+	step  int64               // the control plane changes encryption in numbered steps; this is the last that tunnels and firewall both applied
+	mtu   int                 // the largest guest packet that fits an encrypted tunnel; 0 without encryption
 }
 
-// applyEncryption applies the assigned encryption if it has changed, or during a full check. It runs before the network
-// plan is applied, so a new tunnel never sends unencrypted traffic.
+// applyEncryption sets up the WireGuard tunnels if want has changed or a recheck is due. It runs before the rest of the
+// host's network is configured, so that traffic to a new host is never sent unencrypted.
 func (n *Network) applyEncryption(ctx context.Context, want *agentpb.Encryption) {
 	s := &n.encryption
-	if want == s.tried && !s.recheck { // only this goroutine writes tried
+	if want == s.tried && !s.recheck { // reading tried needs no lock, because only this goroutine writes it
 		return
 	}
 
@@ -78,13 +79,14 @@ func (n *Network) applyEncryption(ctx context.Context, want *agentpb.Encryption)
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if want != s.tried {
-		time.AfterFunc(time.Second, n.cfg.StatusChanged) // by then the handshakes are complete
+		// Report after a second, when the WireGuard handshakes should be complete.
+		time.AfterFunc(time.Second, n.cfg.StatusChanged)
 	}
 	s.tried, s.err, s.mtu = want, err, mtu
 }
 
-// confirmEncryption reports the current rollout step as complete. It is called once the host's firewall matches the
-// applied encryption settings.
+// confirmEncryption tells the control plane that this host has completed the current step of an encryption change,
+// unless setting up the tunnels failed. It is called once the host's firewall also matches that step.
 func (n *Network) confirmEncryption() {
 	s := &n.encryption
 	s.mu.Lock()
@@ -113,7 +115,8 @@ func (n *Network) Encryption() *agentpb.EncryptionStatus {
 	n.encryption.mu.Lock()
 	step, err := n.encryption.step, n.encryption.err
 	n.encryption.mu.Unlock()
-	// The keys are read from the devices, so a restarted agent reports them before it has applied anything.
+	// The public keys are read from the WireGuard devices, so a restarted agent reports them before it has applied
+	// anything.
 	state, readErr := n.kernel.EncryptionState(n.cfg.encryptionInput(want))
 	out := &agentpb.EncryptionStatus{
 		Step: step, Silent: state.Silent[:min(len(state.Silent), maxSilentPeers)], Waiting: int32(len(state.Silent)), Userspace: state.Userspace,
@@ -131,7 +134,8 @@ func (n *Network) Encryption() *agentpb.EncryptionStatus {
 	return out
 }
 
-// Encryption reports that a simulated host, which has no tunnels, has applied what it was assigned.
+// Encryption reports the assigned encryption settings as applied, with made-up keys, because a simulated host has no
+// tunnels.
 func (n *Simulated) Encryption() *agentpb.EncryptionStatus {
 	want := assignedEncryption(n.cfg.Set)
 	if want == nil {

@@ -11,19 +11,20 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// environment holds the facts about the host that the network plan needs and that do not come from the control plane.
+// environment holds facts that are read from the host itself. Together with the control plane's data, they are the
+// input of the network plan, which describes the host's wanted devices and firewall rules.
 type environment struct {
 	readAt        time.Time
-	uplinks       []string     // the network devices that lead out of the host
-	address       netip.Addr   // the host's own address on an uplink
-	poolLink      string       // the device on the LAN that contains the public pool
-	storage       []netip.Addr // the file servers that hold the host's images, volumes and data
-	noLockedPorts bool         // the kernel cannot lock a bridge port to a MAC address, so firewall rules check it
-	noVNIMatch    bool         // firewall rules cannot match a VXLAN packet's network ID (VNI)
-	outside6      plan.Outside6
+	uplinks       []string      // the network devices that lead out of the host
+	address       netip.Addr    // the host's own address on an uplink
+	poolLink      string        // the network device on the LAN that contains the guests' public addresses
+	storage       []netip.Addr  // the file servers that hold the host's images, volumes and data
+	noLockedPorts bool          // the kernel's bridges cannot restrict an attached device to one MAC address, so firewall rules must
+	noVNIMatch    bool          // the kernel's firewall cannot match the network ID (VNI) in a VXLAN tunnel packet
+	outside6      plan.Outside6 // how guests reach outside networks over IPv6
 
 	carriedMTU int            // the largest guest packet that reaches other hosts without fragmentation
-	throttled  []netip.Prefix // addresses that may open no new outside connections
+	throttled  []netip.Prefix // public addresses whose new connections are dropped, because they have too many
 }
 
 // addTo adds the environment and the operator's settings to the plan's input.
@@ -36,9 +37,9 @@ func (s environment) addTo(input *plan.Host, c *Config) {
 	input.CarriedMTU, input.Throttled = s.carriedMTU, s.throttled
 }
 
-// refreshEnvironment rereads the host's environment, unless it was read recently. It is called for each plan, but the
-// host has a route for every public address, so reading them at each launch would be slow. A change, such as a VPN that
-// connects, is noticed by the next full check.
+// refreshEnvironment rereads the host's environment, unless it was read recently. Rereading it for every plan would
+// slow down instance launches, because it lists the host's routes, and there is one for every public address. A change,
+// such as a new uplink, is still noticed within about fullCheckInterval.
 func (n *Network) refreshEnvironment() error {
 	if time.Since(n.env.readAt) <= fullCheckInterval/2 {
 		return nil
@@ -60,7 +61,7 @@ func (n *Network) refreshEnvironment() error {
 	}
 
 	s.outside6 = n.refreshOutside6(uplinks)
-	locks, _ := kernel.LocksPorts() // if support is unknown, firewall rules do the check
+	locks, _ := kernel.LocksPorts() // after an error, locks is false, so firewall rules check the MAC addresses
 	s.noLockedPorts, s.noVNIMatch = !locks, !kernel.ReadsVNI()
 	s.carriedMTU = n.carriedMTU()
 	n.env = s
@@ -96,7 +97,7 @@ func storageServers(mounts, folder string) (out []netip.Addr) {
 	// Find the longest mount point that contains the folder.
 	best, on := -1, ""
 	for line := range strings.Lines(mounts) {
-		place, what, _ := strings.Cut(line, " - ") // the type, the source, and options follow
+		place, what, _ := strings.Cut(line, " - ") // what holds the file system's type, source and options
 		f := strings.Fields(place)
 		if len(f) < 5 {
 			continue
@@ -119,14 +120,14 @@ func storageServers(mounts, folder string) (out []netip.Addr) {
 	return out
 }
 
-// storage returns the addresses of the file servers that hold this host's images, volumes and data.
+// fileServerAddresses returns the addresses of the file servers that hold this host's images, volumes and data.
 func (c *Config) storage() (out []netip.Addr) {
 	mounts, err := os.ReadFile("/proc/self/mountinfo")
 	if err != nil {
 		return nil
 	}
 	for _, folder := range []string{c.DataDir, c.StorageDir} {
-		if folder != "" { // never access the folder itself, because its server may hang
+		if folder != "" { // only the mount table is read, because accessing the folder could hang if its server is down
 			out = append(out, storageServers(string(mounts), folder)...)
 		}
 	}
