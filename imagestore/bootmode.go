@@ -10,12 +10,13 @@ import (
 const (
 	BootBIOS = "legacy-bios"
 	BootUEFI = "uefi"
-	// BootEither means that both kinds of firmware work. It is detected only for an ISO.
+	// BootEither means that both kinds of firmware work. Mica detects this mode only for CD images (ISO files).
 	BootEither = "uefi-preferred"
 )
 
 // bootMode detects the boot mode from the first bytes of a disk. It returns BootUEFI if the disk has an EFI system
-// partition and nothing that a BIOS could boot, and BootBIOS otherwise.
+// partition (where UEFI firmware finds boot loaders) and nothing that a BIOS could boot. For any other disk it returns
+// BootBIOS.
 func bootMode(start []byte) string {
 	if len(start) < 512 || string(start[510:512]) != "\x55\xaa" {
 		return BootBIOS
@@ -31,8 +32,8 @@ func bootMode(start []byte) string {
 		return BootBIOS
 	}
 
-	// Without a GPT, read the MBR's four partition entries. The type 0xef is an EFI system partition, and the flag 0x80
-	// marks the active partition.
+	// The disk has no GUID partition table, so read the MBR's four partition entries. The type 0xef is an EFI system
+	// partition, and the flag 0x80 marks the active partition, which a BIOS boots.
 	efi, active := false, false
 	for at := 446; at < 510; at += 16 {
 		system := start[at+4] == 0xef
@@ -40,8 +41,9 @@ func bootMode(start []byte) string {
 		active = active || (!system && start[at] == 0x80)
 	}
 
-	// Partitioning tools write generic boot code, which only starts the active partition. Without an active partition,
-	// a BIOS can boot the disk only if the code belongs to a boot loader.
+	// Boot code in the MBR does not prove that a BIOS can boot the disk. Partitioning tools write generic code that
+	// only starts the active partition. If no partition is active, the code is useful only if it belongs to the boot
+	// loader GRUB.
 	if efi && (blank || (!active && !bytes.Contains(code, []byte("GRUB")))) {
 		return BootUEFI
 	}
@@ -50,25 +52,25 @@ func bootMode(start []byte) string {
 
 // gptEntry is a partition in a GUID partition table (GPT).
 type gptEntry struct {
-	typeGUID   string
+	typeGUID   string // says what the partition is for
 	name       string // decoded correctly only if it is ASCII
-	flags      uint64
-	start, end uint64 // in bytes
+	flags      uint64 // the partition's attribute bits
+	start, end uint64 // offsets on the disk, in bytes
 }
 
 // Partition type GUIDs, from the UEFI specification and the boot loaders' manuals.
 const (
-	efiSystem    = "c12a7328-f81f-11d2-ba4b-00a0c93ec93b"
-	biosBoot     = "21686148-6449-6e6f-744e-656564454649" // GRUB's
-	freebsdBoot  = "83bd6b9d-7f41-11dc-be0b-001560b84f0f"
-	freebsdSlice = "516e7cb4-6ecf-11d6-8ff8-00022d09712b"
+	efiSystem    = "c12a7328-f81f-11d2-ba4b-00a0c93ec93b" // holds the boot loaders for UEFI firmware
+	biosBoot     = "21686148-6449-6e6f-744e-656564454649" // holds GRUB's code for booting with a BIOS
+	freebsdBoot  = "83bd6b9d-7f41-11dc-be0b-001560b84f0f" // holds FreeBSD's code for booting with a BIOS
+	freebsdSlice = "516e7cb4-6ecf-11d6-8ff8-00022d09712b" // a general FreeBSD partition
 )
 
 func (e gptEntry) isEFISystem() bool { return e.typeGUID == efiSystem }
 
 // isBIOSBootable reports whether boot code in the MBR can continue booting from this partition.
 func (e gptEntry) isBIOSBootable() bool {
-	const legacyBootable = 1 << 2
+	const legacyBootable = 1 << 2 // the attribute bit that marks a partition as bootable by a BIOS
 	return e.typeGUID == biosBoot || e.typeGUID == freebsdBoot || e.flags&legacyBootable != 0
 }
 

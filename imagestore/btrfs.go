@@ -12,11 +12,13 @@ const (
 	noCopyOnWriteFlag = 0x00800000
 )
 
-// overwriteInPlace turns copy-on-write off for an empty file on btrfs, as libvirt does for its own pools. Otherwise each
-// small write of a guest becomes a new extent, and the disk's file fragments without end.
+// overwriteInPlace turns copy-on-write off for an empty file on btrfs, as libvirt does for the disk files that it
+// creates. With copy-on-write, btrfs puts each small write of a guest in a new place, and the file fragments without
+// end.
 //
-// btrfs can neither checksum nor compress such a file. An owner who wants that marks the directory with chattr +c, which new
-// files inherit. A failure only costs speed, so it is not reported.
+// btrfs can neither checksum nor compress a file without copy-on-write. An administrator who wants those features runs
+// chattr +c on the directory; new files inherit that attribute, and are left alone here. A failure only costs speed, so
+// it is not reported.
 func overwriteInPlace(f *os.File) {
 	fd := int(f.Fd())
 

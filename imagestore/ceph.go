@@ -20,23 +20,24 @@ import (
 	"github.com/micacloud/mica/internal/base/longlock"
 )
 
-// Ceph identifies a pool in a Ceph cluster, and says how to connect to it. Each volume is an image of RBD, Ceph's block
-// device layer.
+// Ceph identifies a pool (a named storage area) in a Ceph storage cluster, and says how to connect to it. Each volume
+// is stored in the pool as an "image", a virtual disk of Ceph's block device layer RBD.
 type Ceph struct {
 	Pool   string
 	Prefix string // begins every image name, so that several stores can share a pool
-	User   string // without "client."
-	Config string // path of ceph.conf, which lists Ceph's monitors and the user's keyring
+	User   string // the Ceph user's name, without the prefix "client."
+	Config string // path of ceph.conf, which names Ceph's servers and the file with the user's secret (the keyring)
 }
 
 // cephPoolFile is the file in the store's directory that records which Ceph pool holds the volumes.
 const cephPoolFile = "ceph-pool"
 
+// validCephName matches the pool names, prefixes and user names that are safe in the arguments of rbd and QEMU.
 var cephName = regexp.MustCompile(`^\w[\w.-]*$`)
 
 // UseCeph makes the store create new volumes in a Ceph pool. An empty pool name means that Ceph is not used. Once a
-// store has used a pool, UseCeph refuses every other setting, because the volumes in that pool would appear to be lost.
-// Call it before the store is used.
+// store has used a pool, UseCeph refuses a different pool or prefix, or none, because the existing volumes would appear
+// to be lost. Call it before the store is used.
 func (s *Store) UseCeph(c Ceph) error {
 	mark, want := filepath.Join(s.Dir(), cephPoolFile), c.Pool+"/"+c.Prefix
 	had, err := os.ReadFile(mark)
@@ -67,8 +68,8 @@ func (s *Store) UseCeph(c Ceph) error {
 // HasCeph reports whether new volumes are created in Ceph.
 func (s *Store) HasCeph() bool { return s.ceph.Load() != nil }
 
-// Key reads the Ceph user's secret from its keyring. A guest's QEMU has no permission to read the keyring, so it gets
-// the secret from libvirt.
+// Key reads the Ceph user's secret from its keyring file. A guest's QEMU may not read that file, so the caller passes
+// the secret to QEMU through libvirt.
 func (c *Ceph) Key(ctx context.Context) ([]byte, error) {
 	name := "client." + c.User
 	keyrings, err := runCommand(ctx, "ceph-conf", "--conf", c.Config, "--name", name, "--show-config-value", "keyring")
@@ -98,24 +99,26 @@ func runCommand(ctx context.Context, name string, args ...string) ([]byte, error
 	return bytes.TrimSpace(out), err
 }
 
-// cephDriver is the Driver that stores each volume in an RBD image. See DESIGN.md.
+// cephDriver is the Driver that stores each volume in an RBD image.
 type cephDriver struct {
 	Ceph
 	s           *Store
 	host        string          // the ID of this host
-	sharedDir   string          // directory in CephFS for the volumes' other files; set only by SwitchToCeph
-	baseLocks   *longlock.Keyed // prevents this host from building the same base image twice at once
-	volumeCache sync.Map        // VolumeInfo by volume ID; each query to Ceph starts a process, and the agent queries often
+	sharedDir   string          // holds files such as UEFI variables on Ceph's shared file system; set only by SwitchToCeph
+	baseLocks   *longlock.Keyed // locks each base image (the read-only original that volumes are cloned from) by name
+	volumeCache sync.Map        // VolumeInfo by volume ID; it saves starting an rbd process for each of the agent's frequent queries
 }
 
-// rbd runs Ceph's rbd command, and translates its exit status, which is an errno. Clone format 2 can clone a snapshot
-// without protecting it first.
+// rbd runs Ceph's rbd command, and returns its output. The exit status is an errno, of which ENOENT becomes ErrNotFound
+// and EEXIST becomes fs.ErrExist. The option for clone format 2 lets a snapshot be cloned without the extra step of
+// protecting it from deletion.
 func (c *cephDriver) rbd(ctx context.Context, args ...string) ([]byte, error) {
 	out, err := runCommand(ctx, "rbd", append([]string{"--conf", c.Config, "--id", c.User, "--rbd-default-clone-format=2"}, args...)...)
 	if exit, ok := errors.AsType[*exec.ExitError](err); ok {
 		switch syscall.Errno(exit.ExitCode()) {
 		case syscall.ENOENT:
-			// A missing pool or cluster does not prove that the image is missing.
+			// rbd also exits with ENOENT if it cannot open the pool or reach the cluster. The image may still exist
+			// then.
 			if said := string(exit.Stderr); !strings.Contains(said, "opening pool") && !strings.Contains(said, "connect") {
 				err = fmt.Errorf("%w: %w", ErrNotFound, err)
 			}
@@ -126,7 +129,7 @@ func (c *cephDriver) rbd(ctx context.Context, args ...string) ([]byte, error) {
 	return out, err
 }
 
-// rbdIgnoring runs rbd and ignores the given error, which means that the work was already done.
+// rbdIgnoring runs rbd and ignores the error done, which means that the work was already done.
 func (c *cephDriver) rbdIgnoring(ctx context.Context, done error, args ...string) error {
 	if _, err := c.rbd(ctx, args...); !errors.Is(err, done) {
 		return err
@@ -134,6 +137,7 @@ func (c *cephDriver) rbdIgnoring(ctx context.Context, done error, args ...string
 	return nil
 }
 
+// imageName returns the full name of an image, "pool/prefix-name". name is usually a volume's ID.
 func (c *cephDriver) imageName(name string) string { return c.Pool + "/" + c.Prefix + "-" + name }
 
 // tempImageName returns the name that an image has while this host is still filling it.
@@ -141,17 +145,19 @@ func (c *cephDriver) tempImageName(image string) string { return image + tempPre
 
 // rbdInfo is the output of "rbd info".
 type rbdInfo struct {
-	Size       int64
-	ObjectSize int64 `json:"object_size"`
-	Parent     struct{ Image string }
+	Size       int64                  // in bytes
+	ObjectSize int64                  `json:"object_size"` // the size of the pieces in which Ceph stores the image
+	Parent     struct{ Image string } // the image from which this one was cloned; empty if it is no clone
 }
 
+// info returns the output of "rbd info" for an image or one of its snapshots.
 func (c *cephDriver) info(ctx context.Context, image string) (i rbdInfo, err error) {
 	err = c.query(ctx, &i, "info", image)
 	return i, err
 }
 
-// Describe implements Driver. It returns the cached description if the volume already had the requested size.
+// Describe returns a volume's location and size. It answers from the cache, unless the cached size is less than
+// v.SizeGiB: the volume may have grown since then.
 func (c *cephDriver) Describe(ctx context.Context, v Spec) (VolumeInfo, error) {
 	if have, ok := c.volumeCache.Load(v.ID); ok && have.(VolumeInfo).VirtualSize >= int64(v.SizeGiB)<<30 {
 		return have.(VolumeInfo), nil
@@ -180,7 +186,8 @@ func (s *Store) ForgetImage(volume string) {
 	}
 }
 
-// Create implements Driver.
+// Create creates a volume's image unless it exists. The volume is empty, or has the data of a snapshot or machine
+// image.
 func (c *cephDriver) Create(ctx context.Context, v Spec) error {
 	if err := c.s.checkMounted(); err != nil {
 		return err
@@ -217,8 +224,8 @@ func (c *cephDriver) Create(ctx context.Context, v Spec) error {
 	})
 }
 
-// build fills an image under this host's temporary name, and then renames it. If another host has created the image
-// meanwhile, that image is kept.
+// build creates an image so that nobody sees it half written: fill writes it under this host's temporary name, and
+// build then renames it. If another host has created the image meanwhile, the other host's image is kept.
 func (c *cephDriver) build(ctx context.Context, image string, fill func(image string) error) error {
 	tmp := c.tempImageName(image)
 	if err := c.rbdIgnoring(ctx, ErrNotFound, "rm", "--no-progress", tmp); err != nil {
@@ -226,7 +233,7 @@ func (c *cephDriver) build(ctx context.Context, image string, fill func(image st
 	}
 
 	err := fill(tmp)
-	if err == nil { // two concurrent renames can both report success although one image keeps its temporary name
+	if err == nil { // remove tmp even after a successful rename, because a rename that loses a race can report success
 		if err := c.rbdIgnoring(ctx, fs.ErrExist, "rename", tmp, image); err != nil {
 			return err // the image may have both names now, so removing the temporary name is not safe
 		}
@@ -239,8 +246,8 @@ func (c *cephDriver) qemuFilename(image string) string {
 	return "rbd:" + image + ":id=" + c.User + ":conf=" + c.Config
 }
 
-// createEncrypted creates an RBD image that holds an encrypted qcow2 disk. Unless from is nil, it copies that source
-// into the disk.
+// createEncrypted creates an RBD image that holds an encrypted disk in QEMU's qcow2 format. Unless from is nil, it has
+// qemu-img's arguments for a source, which is copied into the disk.
 func (c *cephDriver) createEncrypted(ctx context.Context, image, size, passphrase string, from []string) error {
 	e := c.s.Encrypted(passphrase)
 	if err := FormatLUKS(func() error {
@@ -260,8 +267,8 @@ func (c *cephDriver) createEncrypted(ctx context.Context, image, size, passphras
 	return e.qemuImg(ctx, append(append([]string{"convert", "-t", "writeback", "--object", object, "-n", "--target-is-zero", "--target-image-opts"}, from...), opts)...)
 }
 
-// clone creates a copy-on-write clone of a base image. If the base does not exist yet, clone first copies it into Ceph
-// from the source in from.
+// clone creates image as a copy-on-write clone of the image base, and grows it to sizeGiB. If base does not exist yet,
+// clone first copies it into Ceph; from has qemu-img's arguments for the source of that copy.
 func (c *cephDriver) clone(ctx context.Context, image string, sizeGiB int, base string, from []string) error {
 	defer c.baseLocks.Lock(base)()
 	_, err := c.rbd(ctx, "clone", base+"@base", image)
@@ -286,7 +293,7 @@ func (c *cephDriver) clone(ctx context.Context, image string, sizeGiB int, base 
 	return c.s.resize(ctx, Location{Path: image, Ceph: &c.Ceph, Raw: true}, "", sizeGiB)
 }
 
-// Grow implements Driver.
+// Grow enlarges a volume to v.SizeGiB, unless it is already that large.
 func (c *cephDriver) Grow(ctx context.Context, v Spec) error {
 	have, err := c.Describe(ctx, v)
 	if err != nil || have.VirtualSize >= int64(v.SizeGiB)<<30 {
@@ -297,8 +304,8 @@ func (c *cephDriver) Grow(ctx context.Context, v Spec) error {
 	return c.s.resize(ctx, have.Location, v.Passphrase, v.SizeGiB)
 }
 
-// Delete implements Driver. Ceph refuses to delete an image that a client has open, and keeps refusing for 30 seconds
-// after that client was killed.
+// Delete removes a volume's image and its other files. Ceph refuses to delete an image that a client has open, and
+// keeps refusing for 30 seconds after that client was killed.
 func (c *cephDriver) Delete(ctx context.Context, id string) error {
 	unlock := c.s.lockVolume(id)
 	c.volumeCache.Delete(id)
@@ -312,8 +319,8 @@ func (c *cephDriver) Delete(ctx context.Context, id string) error {
 	return c.s.DeleteVolume(id)
 }
 
-// remove deletes an image, and also its base image if this was the last clone. If another host clones the base
-// meanwhile, Ceph keeps the base.
+// remove deletes an image. If it was the last clone of a base image, remove deletes the base too. Ceph keeps the base
+// if another host clones it meanwhile.
 func (c *cephDriver) remove(ctx context.Context, image string) error {
 	have, err := c.info(ctx, image)
 	if err != nil && !errors.Is(err, ErrNotFound) { // a partly removed image also reports ErrNotFound, so continue

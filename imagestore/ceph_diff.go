@@ -10,18 +10,20 @@ import (
 	"time"
 )
 
-// markPrefix begins the name of a mark: an RBD snapshot that is used only to find changed blocks. The mark
-// "mica-snap-ID" was taken no later than the point in time that the EBS snapshot snap-ID captures. All other marks are
-// temporary. See DESIGN.md.
+// markPrefix begins the name of a mark. A mark is a snapshot inside Ceph (an RBD snapshot) that serves only to find the
+// blocks that have changed since it was taken. It is different from the EBS snapshots that users create. The mark
+// "mica-snap-ID" was taken at or just before the EBS snapshot snap-ID, so a comparison with it misses no later change.
+// All other marks are temporary.
 const markPrefix = "mica-"
 
-// Marks finds the changed blocks of a raw volume in Ceph by comparing RBD snapshots, called marks.
+// Marks manages the marks of one unencrypted volume in Ceph, and compares them to find the volume's changed blocks.
 type Marks struct {
 	c     *cephDriver
-	image string
+	image string // the volume's name in Ceph
 }
 
-// Marks returns the volume's marks, or nil if the volume is not a raw RBD image.
+// Marks returns the volume's marks. It returns nil if the volume is not in Ceph, or is stored there in qcow2 format
+// (encrypted) instead of as raw data.
 func (l Location) Marks() *Marks {
 	if l.Ceph == nil || !l.Raw {
 		return nil
@@ -29,10 +31,12 @@ func (l Location) Marks() *Marks {
 	return &Marks{&cephDriver{Ceph: *l.Ceph}, l.Path}
 }
 
-// Add creates a temporary mark. Its timeout is short, because the EBS snapshot cannot be taken until Add returns.
+// Add creates a temporary mark just before an EBS snapshot is taken, and returns its name. The timeout is short,
+// because the EBS snapshot waits for Add.
 func (m *Marks) Add(ctx context.Context) (name string, err error) { return m.add(ctx, 12*time.Second) }
 
-// add creates a temporary mark. It needs a timeout, because rbd waits for as long as the pool is full.
+// add creates a temporary mark, and gives up after limit. Without a limit, the rbd command would wait for as long as
+// Ceph has no free space.
 func (m *Marks) add(ctx context.Context, limit time.Duration) (name string, err error) {
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
@@ -43,7 +47,8 @@ func (m *Marks) add(ctx context.Context, limit time.Duration) (name string, err 
 	return name, nil
 }
 
-// Assign renames a temporary mark after an EBS snapshot. The mark must have been added before that snapshot was taken.
+// Assign renames the temporary mark name so that it becomes the mark of an EBS snapshot. The mark must have been added
+// before that snapshot was taken.
 func (m *Marks) Assign(ctx context.Context, name, snapshot string) error {
 	_, err := m.c.rbd(ctx, "snap", "rename", m.image+"@"+name, m.image+"@"+markPrefix+snapshot)
 	return err
@@ -62,6 +67,7 @@ func (m *Marks) Expire(ctx context.Context, before time.Time) error {
 	})
 }
 
+// remove deletes the marks for which unwanted returns true.
 func (m *Marks) remove(ctx context.Context, unwanted func(name string, created time.Time) bool) error {
 	var all []struct{ Name, Timestamp string }
 	err := m.c.query(ctx, &all, "snap", "ls", m.image)
@@ -78,25 +84,25 @@ func (m *Marks) remove(ctx context.Context, unwanted func(name string, created t
 	return err
 }
 
-// DiffUnit is the number of bytes that a Unit describes. It is the default size of the objects into which RBD splits an
-// image.
+// DiffUnit is the size in bytes of the pieces (units) of a volume that Diff compares. It is also the default size of
+// the objects in which Ceph stores a volume.
 const DiffUnit = 4 << 20
 
-// Unit is the state of one DiffUnit of a volume.
+// UnitState says whether one unit of a volume has data, and whether that data has changed.
 type Unit byte
 
 // The states of a unit.
 const (
-	Hole      Unit = iota // not allocated now
-	Changed               // must be read
-	Unchanged             // has the same data as when the parent snapshot was taken
+	Hole      Unit = iota // has no data now, and reads as zeros
+	Changed               // may differ from the parent (the previous EBS snapshot), so it must be read
+	Unchanged             // has the same data as in the parent
 )
 
-// Diff returns the state of each unit of the volume. If the parent snapshot has no mark, no unit is Unchanged. Diff
-// leaves a temporary mark behind.
+// Diff compares the volume with the EBS snapshot parent, and returns the state of each unit. If parent has no mark, no
+// unit is Unchanged. Diff leaves a temporary mark behind.
 func (m *Marks) Diff(ctx context.Context, parent string) ([]Unit, error) {
-	// Creating a mark also flushes the guest's RBD cache. The timeout is longer than Add's, because a failure forces a
-	// busy Ceph to read the whole volume.
+	// Creating a mark also makes the guest's QEMU flush its cached writes to Ceph. The timeout is longer than Add's,
+	// because after a failure here the whole volume must be read, which is worse for a Ceph that is already slow.
 	name, err := m.add(ctx, time.Minute)
 	if err != nil {
 		return nil, err
@@ -108,8 +114,9 @@ func (m *Marks) Diff(ctx context.Context, parent string) ([]Unit, error) {
 
 	var allocated, changed []struct{ Offset, Length int64 }
 	diff, kind := []string{"diff", "--whole-object", m.image + "@" + name}, Changed
-	// No diff reports an object that was written and then discarded between two marks. Such an object, if smaller than
-	// a unit, could be missed inside an Unchanged unit, so the comparison requires objects of at least that size.
+	// "rbd diff" misses an object that was written and then discarded between two marks. That is harmless if the object
+	// covers whole units, which then count as holes. A smaller object could be missed inside an Unchanged unit, so do
+	// not compare if objects are smaller than a unit.
 	if _, missing := m.c.info(ctx, m.image+"@"+markPrefix+parent); missing == nil && now.ObjectSize >= DiffUnit {
 		kind, err = Unchanged, m.c.query(ctx, &changed, slices.Concat(diff, []string{"--from-snap", markPrefix + parent})...)
 	}
@@ -127,9 +134,9 @@ func (m *Marks) Diff(ctx context.Context, parent string) ([]Unit, error) {
 	return units, nil
 }
 
-// AddOverwritten marks as Changed every unit that has data in the scratch file of a QEMU backup. QEMU saves old data in
-// that file before the guest overwrites or discards it, so a unit that is a Hole now may have had data when the backup
-// began. Call it after Diff, and after QEMU has flushed the file.
+// AddOverwritten sets to Changed every unit that the guest has overwritten or discarded since QEMU began a backup. Diff
+// describes the volume as it is now, so a Hole may have had data when the backup began. QEMU saves such old data in the
+// file scratch, which therefore tells which units those are. Call it after Diff, and after QEMU has flushed the file.
 func AddOverwritten(ctx context.Context, units []Unit, scratch string) error {
 	var extents []struct {
 		Start, Length int64
@@ -149,6 +156,7 @@ func AddOverwritten(ctx context.Context, units []Unit, scratch string) error {
 	return err
 }
 
+// setUnits sets the state of every unit that overlaps a range of bytes.
 func setUnits(units []Unit, offset, length int64, to Unit) {
 	for n := offset / DiffUnit; n*DiffUnit < offset+length && n < int64(len(units)); n++ {
 		units[n] = to

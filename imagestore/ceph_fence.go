@@ -14,20 +14,21 @@ import (
 )
 
 const (
-	// clientsKeyPrefix, followed by a host's ID, is the key in an image's metadata under which that host records the
-	// addresses of the image's Ceph clients.
+	// clientsKeyPrefix, followed by a host's ID, is a key in the metadata of a volume's image in Ceph. Its value lists
+	// the addresses of the Ceph clients (processes such as QEMU) that had the volume open when that host opened it.
 	clientsKeyPrefix = "mica.clients."
-	// blocklistSeconds is how long Ceph rejects a fenced client: one year. A blocklist entry names a single process, so
-	// it does not affect a host that comes back.
+	// blocklistSeconds is how long Ceph rejects a client that Fence has blocked: one year. An entry in Ceph's blocklist
+	// names a single process, so new processes on the same host can still connect.
 	blocklistSeconds = "31536000"
 )
 
-// Fence adds a volume's earlier Ceph clients to Ceph's blocklist, so that they can never write to the volume again.
-// Call it before this host opens the volume, except for an incoming live migration, and do not open the volume if it
-// fails. It does nothing for a volume that is a file.
+// Fence adds a volume's earlier Ceph clients to Ceph's blocklist, so that a guest that still runs on a lost host can
+// never write to the volume again. Call it before this host opens the volume, except for an incoming live migration,
+// and do not open the volume if it fails. It does nothing for a volume that is a file.
 //
-// A host that no longer owns the volume must not block the new owner. Fence therefore calls owned after it has listed
-// the clients, and stops if owned returns an error. owned may be nil.
+// The volume may meanwhile have been assigned to yet another host, whose client must not be blocked. Fence therefore
+// calls owned after it has listed the clients, and stops if owned returns an error to say that the volume is no longer
+// this host's. owned may be nil.
 func (s *Store) Fence(ctx context.Context, volume string, owned func() error) error {
 	c, ok := s.Driver(volume).(*cephDriver)
 	if !ok {
@@ -46,8 +47,8 @@ func (c *cephDriver) fence(ctx context.Context, volume string, owned func() erro
 		return nil
 	}
 
-	// Ceph stops listing a disconnected client as a watcher after 30 seconds. The client's lock and its host's entry in
-	// the metadata remain, so read those too.
+	// watchers misses a client that has been disconnected for 30 seconds, although that client could come back. Its
+	// write lock and the addresses from RecordClients remain, so read those too.
 	var locks []struct{ ID, Locker, Address string }
 	var metadata map[string]string
 	if err := errors.Join(err, c.query(ctx, &locks, "lock", "ls", image), c.query(ctx, &metadata, "image-meta", "list", image)); err != nil {
@@ -56,7 +57,7 @@ func (c *cephDriver) fence(ctx context.Context, volume string, owned func() erro
 
 	var cleanup [][]string
 	for _, l := range locks {
-		// By default, breaking a lock would replace the blocklist entry with an entry that expires after an hour.
+		// By default, removing a lock blocks its holder for only an hour, which would replace the one-year entry.
 		cleanup = append(cleanup, []string{"--rbd-blocklist-on-break-lock=false", "lock", "rm", image, l.ID, l.Locker})
 		clients = append(clients, l.Address)
 	}
@@ -95,8 +96,8 @@ func (c *cephDriver) fence(ctx context.Context, volume string, owned func() erro
 	return nil
 }
 
-// detachVariables replaces a volume's file of UEFI variables with a copy. A fenced QEMU that still has the old file
-// open can then no longer change the variables.
+// detachVariables replaces the file with a volume's UEFI variables (its firmware settings) with a copy. The blocklist
+// does not cover that file, but a blocked QEMU that still has it open now writes only to the old, deleted file.
 func (s *Store) detachVariables(volume string) error {
 	path := s.volumeFile(volume, variablesExtension)
 	flash, err := os.ReadFile(path)
@@ -125,8 +126,8 @@ func (s *Store) RecordClients(ctx context.Context, volume string) error {
 	return err
 }
 
-// ForgetClients undoes RecordClients after this host has closed the volume. Its only purpose is to keep the blocklist
-// short.
+// ForgetClients undoes RecordClients after this host has closed the volume. That only keeps the blocklist short: the
+// next Fence need not block clients that have already exited.
 func (s *Store) ForgetClients(ctx context.Context, volume string) error {
 	c, ok := s.Driver(volume).(*cephDriver)
 	if !ok {
@@ -145,7 +146,8 @@ func (c *cephDriver) watchers(ctx context.Context, image string) (addresses []st
 	return addresses, err
 }
 
-// query runs rbd and decodes its JSON output. For some empty lists, rbd prints nothing.
+// query runs Ceph's rbd command and decodes its JSON output. Empty output is no error, because rbd prints nothing for
+// some empty lists.
 func (c *cephDriver) query(ctx context.Context, into any, args ...string) error {
 	out, err := c.rbd(ctx, append(args, "--format=json")...)
 	if err != nil || len(out) == 0 {
@@ -154,6 +156,7 @@ func (c *cephDriver) query(ctx context.Context, into any, args ...string) error 
 	return json.Unmarshal(out, into)
 }
 
+// ceph runs Ceph's administration command, and returns its output.
 func (c *cephDriver) ceph(ctx context.Context, args ...string) ([]byte, error) {
 	return runCommand(ctx, "ceph", append([]string{"--conf", c.Config, "--id", c.User}, args...)...)
 }

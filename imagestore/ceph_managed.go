@@ -11,9 +11,9 @@ import (
 	"github.com/micacloud/mica/internal/base/longlock"
 )
 
-// SwitchToCeph stores all volumes in a Ceph pool from now on. Their other files, such as UEFI variables, go to a
-// directory that all hosts share. Machine images stay on the host, so that the host can start while Ceph is down. The
-// host must have no volumes.
+// SwitchToCeph stores all volumes in the Ceph pool c from now on. host is this host's ID. The files that accompany a
+// volume, such as its UEFI variables, go to sharedDir, which all hosts share. Machine images stay on the host's own
+// disk, so that the host can start while Ceph is down. The host must have no volumes yet.
 func (s *Store) SwitchToCeph(c Ceph, host, sharedDir string) {
 	s.ceph.Store(&cephDriver{Ceph: c, s: s, baseLocks: new(longlock.Keyed), host: host, sharedDir: sharedDir})
 }
@@ -25,13 +25,13 @@ func (s *Store) SwitchCephUser(user string) {
 		return
 	}
 
-	// The new driver starts with an empty cache, because each cached description names the old user.
+	// The new driver starts with an empty cache, because each cached VolumeInfo names the old user.
 	next := &cephDriver{Ceph: old.Ceph, s: s, baseLocks: old.baseLocks, host: old.host, sharedDir: old.sharedDir}
 	next.User = user
 	s.ceph.CompareAndSwap(old, next)
 }
 
-// SwitchToFiles is the reverse of SwitchToCeph.
+// SwitchToFiles undoes SwitchToCeph: from now on, volumes are stored as files in the store's directory.
 func (s *Store) SwitchToFiles() { s.ceph.Store(nil) }
 
 // sharedDir returns the directory that SwitchToCeph has set, or "".
@@ -42,8 +42,8 @@ func (s *Store) sharedDir() string {
 	return ""
 }
 
-// checkMounted fails if the shared directory is not available. Otherwise volumes would appear to have no UEFI
-// variables, TPM state or saved memory.
+// checkMounted fails if the shared directory, which is on Ceph's file system, is missing. Without this check, volumes
+// would appear to have lost the files in that directory: their UEFI variables, TPM state and saved memory.
 func (s *Store) checkMounted() error {
 	if dir := s.sharedDir(); dir != "" {
 		if _, err := os.Stat(dir); err != nil {
@@ -65,8 +65,8 @@ func (s *Store) removeStaleSharedFiles() {
 	}
 }
 
-// receive copies a volume file that another host has sent into the pool. It replaces the RBD image of any earlier
-// attempt.
+// receive imports the volume id into Ceph from the file f, which another host has sent. size is the volume's size in
+// bytes. It replaces whatever an earlier attempt has left in Ceph.
 func (c *cephDriver) receive(ctx context.Context, id string, f File, size uint64) error {
 	c.volumeCache.Delete(id)
 	if err := errors.Join(remove(c.s.volumeFile(id, moveExtension)), c.remove(ctx, c.imageName(id))); err != nil {

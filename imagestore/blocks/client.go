@@ -12,16 +12,16 @@ import (
 	"github.com/micacloud/mica/imagestore/repository"
 )
 
-// Client reads and writes a disk that QEMU exports over NBD. It implements repository.Source. Its methods are safe for
-// concurrent use, but it sends only one request at a time.
+// Client reads and writes a disk that QEMU exports over the Network Block Device (NBD) protocol. Snapshots are read
+// through it. Its methods are safe for concurrent use, but it sends only one request at a time.
 type Client struct {
 	mu           sync.Mutex
 	conn         net.Conn
 	r            *bufio.Reader
-	size         int64
-	allocationID uint32      // ID of the metadata context base:allocation, which reports ranges of zeros
-	bitmapID     uint32      // ID of the dirty bitmap's metadata context
-	allChanged   bool        // no dirty bitmap was requested, so every range counts as changed
+	size         int64       // of the disk, in bytes
+	allocationID uint32      // the ID under which status replies report which ranges are zeros
+	bitmapID     uint32      // the ID under which status replies report which ranges the guest has written
+	allChanged   bool        // Dial was given no bitmap, so every range counts as changed
 	handle       uint64      // ID of the latest request
 	stopWatching func() bool // stops the context passed to Dial from closing the connection
 }
@@ -44,8 +44,8 @@ func Dial(ctx context.Context, socket, export, bitmap string) (*Client, error) {
 	return n, nil
 }
 
-// negotiate performs the NBD handshake. It enables structured replies, selects the metadata contexts (the kinds of
-// status that the server reports for a range), and opens the export.
+// negotiate performs the NBD handshake. It enables structured replies (replies that consist of typed chunks), selects
+// the metadata contexts (the kinds of status that the server reports for a range), and opens the export.
 func (n *Client) negotiate(export, bitmap string) error {
 	var h [18]byte
 	if _, err := io.ReadFull(n.r, h[:]); err != nil {
@@ -55,7 +55,7 @@ func (n *Client) negotiate(export, bitmap string) error {
 		return errors.New("not an NBD server")
 	}
 
-	// Send the client flags FIXED_NEWSTYLE and NO_ZEROES.
+	// Send the client flags FIXED_NEWSTYLE (use the current handshake) and NO_ZEROES (omit its padding).
 	if _, err := n.conn.Write([]byte{0, 0, 0, 3}); err != nil {
 		return err
 	}
@@ -148,6 +148,7 @@ func (n *Client) Close() error {
 	return n.conn.Close()
 }
 
+// request sends the header of a command of type typ, for a range of the disk. It does not wait for the reply.
 func (n *Client) request(typ uint16, off int64, length uint32) error {
 	n.handle++
 	var b [28]byte
@@ -160,8 +161,8 @@ func (n *Client) request(typ uint16, off int64, length uint32) error {
 	return err
 }
 
-// readReply reads the reply to the latest request. It calls f for each chunk that is not an error, and f must consume
-// the chunk's payload.
+// readReply reads the reply to the latest request. A structured reply consists of chunks: readReply calls f for each
+// chunk that is not an error, and f must read the chunk's payload from n.r.
 func (n *Client) readReply(f func(typ uint16, length uint32) error) error {
 	var bad error
 	for {
@@ -220,6 +221,7 @@ func (n *Client) ReadAt(p []byte, off int64) (int, error) {
 	return len(p), nil
 }
 
+// read fills p with one read command. The reply has chunks of data, and holes that stand for zeros.
 func (n *Client) read(p []byte, off int64) error {
 	if err := n.request(cmdRead, off, uint32(len(p))); err != nil {
 		return err
@@ -251,13 +253,14 @@ func (n *Client) read(p []byte, off int64) error {
 	})
 }
 
-// statusRun is a run of bytes that have the same status flags in one metadata context.
+// statusRun is a range of consecutive bytes for which the server reports the same status.
 type statusRun struct {
-	len   int64
-	flags uint32
+	len   int64  // in bytes
+	flags uint32 // the status, such as "reads as zeros" or "was written"
 }
 
-// Changes implements repository.Source.
+// Changes returns the parts of a range that the guest has written according to Dial's bitmap, in ascending order. Each
+// extent also says whether it reads as zeros.
 func (n *Client) Changes(ctx context.Context, off, length int64) ([]repository.Extent, error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -303,7 +306,8 @@ func consumeRun(f []statusRun, n int64) []statusRun {
 	return f
 }
 
-// appendExtent appends e, or merges it into the last extent if the two are adjacent and of the same kind.
+// appendExtent appends e, or merges it into the last extent if the two are adjacent and both are zeros or both are
+// data.
 func appendExtent(all []repository.Extent, e repository.Extent) []repository.Extent {
 	if l := len(all) - 1; l >= 0 && all[l].Zero == e.Zero && all[l].Off+all[l].Len == e.Off {
 		all[l].Len += e.Len
@@ -312,8 +316,8 @@ func appendExtent(all []repository.Extent, e repository.Extent) []repository.Ext
 	return append(all, e)
 }
 
-// status returns the status flags of a range of the disk, by metadata context ID. The server may describe only the
-// beginning of the range.
+// status asks the server for the status of a range of the disk. The result has a list for each kind of status, under
+// n.allocationID and n.bitmapID. The server may describe only the beginning of the range.
 func (n *Client) status(off, length int64) (map[uint32][]statusRun, error) {
 	out := map[uint32][]statusRun{}
 	if err := n.request(cmdStatus, off, uint32(length)); err != nil {

@@ -5,8 +5,8 @@ import (
 	"syscall"
 )
 
-// serverError is the error number in a server's reply. NBD uses the numbers of Linux, so errors.Is finds syscall.ENOSPC. The
-// connection stays usable.
+// serverError is the error number with which an NBD server failed a command; the connection stays usable. NBD uses
+// Linux's error numbers, so errors.Is can match it with syscall.ENOSPC, for example.
 type serverError syscall.Errno
 
 // Error implements error.
@@ -22,7 +22,7 @@ func (n *Client) Put(p []byte, off int64) error { return n.change(cmdWrite, off,
 
 // Zero makes a range read as zeros, and lets the server free its space.
 func (n *Client) Zero(off, length int64) error {
-	const step = 1 << 30
+	const step = 1 << 30 // the most bytes in one command, whose length field has only 32 bits
 	for end := off + length; off < end; off += step {
 		if err := n.change(cmdZero, off, uint32(min(end-off, step)), nil); err != nil {
 			return err
@@ -34,7 +34,7 @@ func (n *Client) Zero(off, length int64) error {
 // Flush makes all completed writes durable. QEMU also flushes the writes that arrived on other connections.
 func (n *Client) Flush() error { return n.change(cmdFlush, 0, 0, nil) }
 
-// change sends a command that modifies the disk, and waits for its reply.
+// sendWrite sends a write, zero or flush command with its data, and waits for the reply.
 func (n *Client) change(command uint16, off int64, length uint32, data []byte) error {
 	n.mu.Lock()
 	defer n.mu.Unlock()

@@ -11,12 +11,12 @@ import (
 	"github.com/micacloud/mica/imagestore/repository"
 )
 
-// restoreAhead is the size in bytes of a restore's read-ahead cache.
+// readAheadBytes is the size of the cache into which Restore reads a snapshot ahead of QEMU's requests.
 const restoreAhead = 80 << 20
 
-// Restore serves a snapshot on a private socket while fill runs. fill must run a QEMU tool that reads the URL once,
-// from start to end. If the snapshot cannot be read, the result includes the repository's error, because NBD transmits
-// only an error number.
+// Restore serves a snapshot over NBD on a private socket while fill runs. line holds the snapshots of the volume. fill
+// must run a QEMU tool that copies the disk at the given URL, reading it once from start to end. If the snapshot cannot
+// be read, Restore adds the cause to fill's error, because NBD tells QEMU only an error number.
 func Restore(ctx context.Context, log *slog.Logger, line *repository.Lineage, snapshot string, fill func(url string) error) error {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
@@ -59,7 +59,7 @@ type recordingDisk struct {
 	failure error
 }
 
-// ReadAt implements Disk.
+// ReadAt reads from the disk, and remembers the error if the read is incomplete.
 func (d *recordingDisk) ReadAt(p []byte, off int64) (int, error) {
 	n, err := d.Disk.ReadAt(p, off)
 	if n < len(p) {
@@ -68,13 +68,14 @@ func (d *recordingDisk) ReadAt(p []byte, off int64) (int, error) {
 	return n, err
 }
 
-// Extents implements Disk.
+// Extents returns which parts of a range have data and which are zeros, and remembers any error.
 func (d *recordingDisk) Extents(off, length int64) ([]repository.Extent, error) {
 	extents, err := d.Disk.Extents(off, length)
 	d.record(err)
 	return extents, err
 }
 
+// record saves err, unless an earlier error is already saved.
 func (d *recordingDisk) record(err error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()

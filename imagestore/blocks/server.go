@@ -18,16 +18,17 @@ import (
 type Disk interface {
 	io.ReaderAt
 	Size() int64
+	// Extents splits a range of the disk into parts that have data and parts that are zeros.
 	Extents(off, length int64) ([]repository.Extent, error)
 }
 
-// Server serves disks by name, read-only.
+// Server serves read-only disks over the Network Block Device (NBD) protocol. Clients select a disk by name.
 type Server struct {
-	Open func(ctx context.Context, name string) (Disk, error)
+	Open func(ctx context.Context, name string) (Disk, error) // returns the disk that a client asks for
 	Log  *slog.Logger
-	// HideZeros stops the server from telling clients which ranges are zeros. Set it for a QEMU that copies a running
-	// guest's disk from this server. If that QEMU's status query fails because the server has died, QEMU treats the
-	// guest's read as complete and returns whatever was in its buffer.
+	// HideZeros stops the server from answering queries about which ranges are zeros. Set it for a QEMU that copies a
+	// running guest's disk from this server. It avoids a fault in QEMU: if the server dies during such a query, QEMU
+	// reports success for the guest's read that caused the query, and gives the guest a buffer that was never filled.
 	HideZeros bool
 }
 
@@ -68,8 +69,8 @@ type conn struct {
 	net.Conn
 	r               *bufio.Reader
 	log             *slog.Logger
-	structured      bool // the client has negotiated structured replies, which can describe holes
-	wantsAllocation bool // the client has selected base:allocation, so it may ask which ranges are zeros
+	structured      bool // the client accepts replies made of typed chunks, which can describe zeros without sending them
+	wantsAllocation bool // the client has asked during the handshake for the status of ranges (data or zeros)
 
 	mu sync.Mutex // held while a reply is written
 }
@@ -112,7 +113,8 @@ func (s *Server) serve(ctx context.Context, raw net.Conn) error {
 	}
 }
 
-// option answers one handshake option. If the option ends the handshake, it returns the disk to serve.
+// option answers one option, a request during the handshake. If the option ends the handshake, it returns the disk to
+// serve. noZeroes means that the client wants no padding after the reply to optExport.
 func (s *Server) option(ctx context.Context, c *conn, opt uint32, data []byte, noZeroes bool) (Disk, error) {
 	switch opt {
 	case optAbort:
@@ -159,17 +161,19 @@ func (s *Server) option(ctx context.Context, c *conn, opt uint32, data []byte, n
 	return nil, nil
 }
 
-// exportFlags are NBD's transmission flags HAS_FLAGS, READ_ONLY, SEND_FLUSH, CAN_MULTI_CONN and SEND_CACHE.
+// exportFlags tell a client that the disk is read-only, accepts flush and cache commands, and may be opened several
+// times. In NBD's terms, they are HAS_FLAGS, READ_ONLY, SEND_FLUSH, CAN_MULTI_CONN and SEND_CACHE.
 const exportFlags = 1 | 2 | 4 | 0x100 | 0x400
 
+// reply sends a reply of type typ to the handshake option opt.
 func (c *conn) reply(opt, typ uint32, data []byte) {
 	b := be.AppendUint64(nil, magicReply)
 	b = be.AppendUint32(be.AppendUint32(be.AppendUint32(b, opt), typ), uint32(len(data)))
 	_, _ = c.Write(append(b, data...)) // if the connection is broken, the next read reports it
 }
 
-// replyContexts answers a request to list or select metadata contexts. The server supports only base:allocation, and
-// only if offered is true.
+// replyContexts answers a request to list or select metadata contexts, the kinds of status that a client can query for
+// a range. The server supports only base:allocation, which tells data from zeros, and only if offered is true.
 func (c *conn) replyContexts(opt uint32, data []byte, offered bool) {
 	queries, ok := parseContexts(data)
 	if !ok {
@@ -190,7 +194,8 @@ func (c *conn) replyContexts(opt uint32, data []byte, offered bool) {
 	c.reply(opt, repAck, nil)
 }
 
-// parseContexts returns the context names in such a request, and skips the export name in front of them.
+// parseContexts returns the names of the metadata contexts in an optListMeta or optSetMeta request. It skips the disk's
+// name in front of them.
 func parseContexts(b []byte) (out []string, ok bool) {
 	text := func() (string, bool) {
 		if len(b) < 4 || int64(len(b))-4 < int64(be.Uint32(b)) {
@@ -217,7 +222,7 @@ func parseContexts(b []byte) (out []string, ok bool) {
 	return out, true
 }
 
-// transmit answers commands, up to eight at once, until the client disconnects.
+// serveCommands answers commands, up to eight at once, until the client disconnects.
 func (c *conn) transmit(d Disk) error {
 	slots := make(chan struct{}, 8)
 	var wg sync.WaitGroup
@@ -245,6 +250,8 @@ func (c *conn) transmit(d Disk) error {
 	}
 }
 
+// answer carries out one command of type typ for n bytes at off. handle is the client's ID for the command, which the
+// reply repeats.
 func (c *conn) answer(d Disk, flags, typ uint16, handle uint64, off int64, n uint32) {
 	switch {
 	case off < 0 || off > d.Size()-int64(n), typ == cmdRead && n > maxRead:
@@ -266,11 +273,13 @@ func (c *conn) answer(d Disk, flags, typ uint16, handle uint64, off int64, n uin
 	}
 }
 
-// replyBuffers are reused because a restore would otherwise allocate as many bytes as the disk has.
+// replyBuffers holds buffers for replies to reads. Without reuse, copying a disk would allocate as many bytes as the
+// disk has.
 var replyBuffers = sync.Pool{New: func() any { return new([]byte) }}
 
+// read answers a command to read n bytes at off.
 func (c *conn) read(d Disk, handle uint64, off int64, n uint32) {
-	if c.structured { // a client that copies a whole disk also reads its zeros; send them as a hole
+	if c.structured { // if the whole range is zeros, say so in a short chunk instead of sending them
 		if e, err := d.Extents(off, int64(n)); err == nil && len(e) == 1 && e[0].Zero && e[0].Len == int64(n) {
 			b := make([]byte, 32)
 			putChunkHeader(b, chunkHole, handle, 12)
@@ -305,11 +314,12 @@ func (c *conn) read(d Disk, handle uint64, off int64, n uint32) {
 	c.send(b)
 }
 
-// maxExtents limits the extents in one status reply, because QEMU accepts at most 1,000 bytes. QEMU then asks again for
-// the rest.
+// maxExtents limits the ranges (extents) in one status reply, because QEMU accepts a reply of at most 1,000 bytes. QEMU
+// then asks again for the rest.
 const maxExtents = 100
 
-// status replies with the ranges that hold data and the ranges that are zeros.
+// status tells the client which parts of the n bytes at off hold data and which are zeros. It lists no more than most
+// parts.
 func (c *conn) status(d Disk, handle uint64, off int64, n uint32, most int) {
 	all, err := d.Extents(off, int64(n))
 	if err != nil || len(all) == 0 {
@@ -361,6 +371,7 @@ func (c *conn) fail(handle uint64, e uint32) {
 	c.send(b)
 }
 
+// send writes a complete reply. If that fails, it closes the connection, which ends serveCommands.
 func (c *conn) send(b []byte) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -19,7 +19,8 @@ import (
 // flow log records.
 const flowPollInterval = 5 * time.Second
 
-// flowLogs returns the flow logs of each VPC, with the interfaces on this host that they cover.
+// flowLogs returns the flow logs (EC2's records of an interface's traffic) by VPC ID. Each log lists the interfaces on
+// this host that it covers.
 func flowLogs(set *assigned.Set) map[string][]flowlog.Log {
 	out := map[string][]flowlog.Log{}
 	set.Each("flowlog/", func(item *agentpb.Item) {
@@ -45,7 +46,7 @@ func flowLogs(set *assigned.Set) map[string][]flowlog.Log {
 	return out
 }
 
-// loggedInterface converts a guest's interface to the form that package flowlog needs.
+// loggedInterface converts the interface n of the guest b to the form that package flowlog needs.
 func loggedInterface(set *assigned.Set, b *agentpb.Boot, n *agentpb.Interface) flowlog.Interface {
 	m := b.GetMetadata()
 	i := flowlog.Interface{ID: n.Id, Account: m.GetAccount(), VPC: n.VpcId, Subnet: n.SubnetId, Instance: b.InstanceId, Region: m.GetRegion(), ZoneID: m.GetZoneId()}
@@ -80,13 +81,13 @@ func loggedInterface(set *assigned.Set, b *agentpb.Boot, n *agentpb.Interface) f
 	return i
 }
 
-// logFlows writes a VPC's flow logs until ctx ends. It then writes the unfinished records too, because the next agent
-// counts only the traffic after its own start.
+// logFlows writes a VPC's flow logs until ctx ends. It then also writes the records whose interval is not over yet.
+// They would be lost, because a restarted agent counts only the traffic after its own start.
 func (n *Network) logFlows(ctx context.Context, vpcID string) error {
 	var mu sync.Mutex // guards r
 	r := flowlog.NewRecorder()
 
-	// poll reads the counters and writes the finished records, or all records.
+	// poll reads the counters and writes the records whose interval is over. If all is true, it writes every record.
 	poll := func(all bool) error {
 		flows, err := n.kernel.FlowTable(vpcID)
 		mu.Lock()
@@ -146,6 +147,6 @@ func (n *Network) logFlows(ctx context.Context, vpcID string) error {
 	}
 
 	err := <-watched
-	_ = poll(true) // the namespace may be gone, but the collected records are still written
+	_ = poll(true) // the VPC's network namespace may be gone, but the collected records are still written
 	return err
 }

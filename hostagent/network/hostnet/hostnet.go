@@ -35,11 +35,12 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// fullCheckInterval is how often the whole kernel state is compared with the plan, even if nothing has changed. This
-// restores anything that was deleted by hand.
+// fullCheckInterval is the time between full checks. A full check compares the kernel's whole network configuration
+// with the plan (the devices, routes and rules that should exist), and so restores anything that was deleted by hand.
 const fullCheckInterval = 10 * time.Second
 
-// interfacesPerInterval scales the time between full checks: it is one fullCheckInterval for each this many interfaces.
+// interfacesPerInterval slows down full checks on a busy host: each 2,000 interfaces add one fullCheckInterval between
+// two checks.
 const interfacesPerInterval = 2000
 
 // Network is the network of a real host. It computes a plan from the assignments and applies it to the kernel. It also
@@ -47,31 +48,31 @@ const interfacesPerInterval = 2000
 type Network struct {
 	cfg           Config
 	kernel        *kernel.Kernel
-	imds          *imds.Server
-	owners        addressOwners
+	imds          *imds.Server  // the instance metadata service
+	owners        addressOwners // finds the guest that has a source address
 	dhcp          *dhcp.Server
 	dns           *dns.Server
 	ntp           *ntp.Server
-	api           *api.Server
-	speaker       *bgp.Speaker
-	wake          chan struct{}
-	applying      sync.Mutex  // serializes apply; a waiting call then sees the newest assignments
-	env           environment // guarded by applying, as are plans and lans
-	plans         planner
-	lans          appliedLANs
+	api           *api.Server        // lets guests call the cloud's API
+	speaker       *bgp.Speaker       // advertises public addresses to routers over BGP
+	wake          chan struct{}      // tells Run that the assignments have changed
+	applying      sync.Mutex         // serializes apply; a waiting call then sees the newest assignments
+	env           environment        // the host's uplinks and kernel features; applying guards it and the next two fields
+	plans         planner            // turns assignments into plans
+	lans          appliedLANs        // the guest interfaces that were last connected directly to a physical LAN
 	nextFullCheck time.Time          // used only by Run
-	missed        prometheus.Counter // counts the changes that incremental updates missed
-	vpns          sync.Map           // the running *clientvpn.Server of each interface
+	missed        prometheus.Counter // counts the changes that only a full check found; each is a bug
+	vpns          sync.Map           // the running *clientvpn.Server of each Client VPN endpoint, by interface ID
 
-	outside6  atomic.Pointer[outside6]       // the host's IPv6 uplink; nil until it is first read
+	outside6  atomic.Pointer[outside6]       // the host's IPv6 connectivity outside the cloud; nil until it is first read
 	throttled atomic.Pointer[[]netip.Prefix] // addresses that may open no new outside connections
 
-	encryption encryptionState
+	encryption encryptionState // the state of the encryption of traffic between hosts
 
-	mu       sync.Mutex
-	applied  uint64 // the revision of the assignments that the kernel has
-	services map[string]*service
-	ctx      context.Context // Run's context; nil before Run
+	mu       sync.Mutex          // guards the fields below
+	applied  uint64              // the revision of the assignments that was last applied to the kernel
+	services map[string]*service // the running services, by a name such as "dns/vpc-ID"
+	ctx      context.Context     // Run's context; nil before Run
 }
 
 // New prepares the network of a real host. Nothing is changed before Run or Apply.
@@ -115,7 +116,7 @@ func (n *Network) Changed() {
 	}
 }
 
-// Run keeps the network as assigned until ctx ends.
+// Run applies the assignments after each change and at each full check, until ctx ends.
 func (n *Network) Run(ctx context.Context) {
 	n.mu.Lock()
 	n.ctx = ctx
@@ -148,12 +149,13 @@ func (n *Network) fullCheckDelay() time.Duration {
 	return fullCheckInterval * time.Duration(max(1, n.cfg.Set.InterfaceCount()/interfacesPerInterval))
 }
 
-// resumeServices starts the services in the namespaces that the previous agent left behind. It does not wait for the
-// first full check, which is slow on a host with many guests. If a namespace does not match the plan, its services fail
-// and are restarted.
+// resumeServices starts the services in the network namespaces that still exist from before the agent restarted. It
+// does not wait for the first full check, which is slow on a host with many guests. If a namespace does not match the
+// plan, its services fail and are restarted.
 func (n *Network) resumeServices() {
 	found := n.cfg.Set.Index()
-	input, _ := networkInput(n.cfg.Set, n.cfg.Prefix, n.cfg.PublicPool, n.cfg.BootEnded) // apply logs the errors later
+	// Network.apply logs the same errors later.
+	input, _ := networkInput(n.cfg.Set, n.cfg.Prefix, n.cfg.PublicPool, n.cfg.BootEnded)
 	input.VPCs = slices.DeleteFunc(input.VPCs, func(v plan.VPC) bool {
 		return n.kernel.InNamespace(v.ID, func() error { return nil }) != nil
 	})
@@ -182,13 +184,13 @@ func (n *Network) waitForWork(ctx context.Context) (all bool) {
 		if !backoff.Sleep(ctx, debounceDelay) {
 			return false
 		}
-		if !n.upToDate() { // a starting guest may have applied the change in the meantime
+		if !n.upToDate() { // Apply, called for a starting guest, may have applied the change already
 			return false
 		}
 	}
 }
 
-// upToDate reports whether the kernel has the current revision of the assignments.
+// upToDate reports whether the current revision of the assignments has been applied to the kernel.
 func (n *Network) upToDate() bool {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -208,8 +210,8 @@ func (n *Network) apply(ctx context.Context, all bool) error {
 	n.lans.valid = n.lans.valid && !all
 	n.encryption.recheck = n.encryption.recheck || all
 
-	// First try an incremental update, which plans only the changed part of the assignments. The kernel package refuses
-	// a change that needs a full plan.
+	// First try an incremental update, which plans only the changed part of the assignments. If the change cannot be
+	// applied that way, it fails with ErrNeedsFullPlan and a full plan follows.
 	amended := false
 	v := n.cfg.Set.NextView(all)
 	s, err := n.plans.next(v, n.env)
@@ -241,8 +243,8 @@ func (n *Network) apply(ctx context.Context, all bool) error {
 	})
 }
 
-// applyDelta applies the difference between two partial plans, and then ends the connections that are no longer
-// allowed.
+// applyDelta changes the kernel from the partial plan s.before to s.after, and then ends the connections that the
+// firewall no longer allows.
 func (n *Network) applyDelta(ctx context.Context, s planUpdate) error {
 	err := n.kernel.Amend(ctx, s.before.desired, s.after.desired)
 	if errors.Is(err, kernel.ErrNeedsFullPlan) {
@@ -251,8 +253,8 @@ func (n *Network) applyDelta(ctx context.Context, s planUpdate) error {
 	return errors.Join(err, n.kernel.EndRevoked())
 }
 
-// reportMissedChanges compares the incrementally updated plan with a new full plan. Any difference is a bug, so it is
-// counted and logged. Applying the full plan then repairs it.
+// reportMissedChanges compares the result of all incremental updates so far with the new full plan d. Any difference is
+// a bug, so it is counted and logged. The caller then repairs it by applying d.
 func (n *Network) reportMissedChanges(d plan.Desired) {
 	for _, what := range n.kernel.DiffFromAmended(d) {
 		n.missed.Inc()
@@ -260,8 +262,8 @@ func (n *Network) reportMissedChanges(d plan.Desired) {
 	}
 }
 
-// enforce applies a plan by calling do. It stops the obsolete services before that, and starts the new services
-// afterwards.
+// enforce calls do, which must apply the plan p to the kernel; v has the assignments from which p was built. Before
+// that, enforce stops the services that p no longer needs. Afterwards it starts the new services.
 func (n *Network) enforce(ctx context.Context, v assigned.View, p *planResult, do func() error) error {
 	for _, err := range p.errs {
 		n.cfg.Log.Error("cannot parse an assignment", "host_id", n.cfg.HostID, "err", err)
@@ -299,8 +301,8 @@ func (n *Network) enforce(ctx context.Context, v assigned.View, p *planResult, d
 	return nil
 }
 
-// Apply implements boot.Network. When it succeeds, the kernel has a plan with the guest's interfaces, and the services
-// of its VPCs have been started.
+// Apply prepares the network for a guest that is about to start. When it succeeds, the guest's interfaces are
+// configured in the kernel, and the services of its VPCs have been started.
 func (n *Network) Apply(ctx context.Context, b *agentpb.Boot) error {
 	for _, i := range b.Interfaces {
 		if n.cfg.Set.VPC(i.VpcId) == nil {
@@ -323,7 +325,8 @@ func (n *Network) Apply(ctx context.Context, b *agentpb.Boot) error {
 	return nil // any error concerns another VPC
 }
 
-// Tap implements boot.Network.
+// Tap reports whether an interface's tap device is absent, in the host's network namespace, or attached to its VPC. A
+// tap is the virtual network device through which QEMU passes a guest's packets.
 func (n *Network) Tap(ctx context.Context, nic boot.NIC) (boot.TapState, error) {
 	state, err := n.kernel.TapState(ctx, nic.Tap, nic.VPC)
 	switch state {
@@ -335,7 +338,7 @@ func (n *Network) Tap(ctx context.Context, nic boot.NIC) (boot.TapState, error) 
 	return boot.TapAbsent, err
 }
 
-// CreateTap implements boot.Network.
+// CreateTap creates an interface's tap device in the host's network namespace, where QEMU can open it.
 func (n *Network) CreateTap(ctx context.Context, nic boot.NIC) error {
 	if nic.Queues > 1 {
 		return n.kernel.CreateMultiqueueTap(ctx, nic.Tap)
@@ -343,7 +346,8 @@ func (n *Network) CreateTap(ctx context.Context, nic boot.NIC) error {
 	return n.kernel.CreateTap(ctx, nic.Tap)
 }
 
-// AttachTap implements boot.Network.
+// AttachTap moves an interface's tap device into its VPC's network namespace, and connects it to its bridge. If the
+// interface is on a physical LAN, it announces the interface there.
 func (n *Network) AttachTap(ctx context.Context, nic boot.NIC) error {
 	err := n.kernel.MoveTap(ctx, nic.Tap, nic.VPC)
 	if err == nil && nic.Local {
@@ -352,12 +356,12 @@ func (n *Network) AttachTap(ctx context.Context, nic boot.NIC) error {
 	return err
 }
 
-// RemoveTap implements boot.Network.
+// RemoveTap deletes an interface's tap device, in whichever namespace it is.
 func (n *Network) RemoveTap(ctx context.Context, nic boot.NIC) error {
 	return n.kernel.DeleteTap(ctx, nic.Tap)
 }
 
-// Objects lists the kernel objects of a guest's interfaces, for diagnostics.
+// Objects lists what the kernel has for a guest's interfaces, such as devices and rules, for diagnostics.
 func (n *Network) Objects(ctx context.Context, b *agentpb.Boot) ([]kernel.Object, error) {
 	var out []kernel.Object
 	for _, i := range b.Interfaces {
@@ -375,12 +379,12 @@ func (n *Network) Probe(ctx context.Context, p probe.Packet) (probe.Result, erro
 	return n.kernel.Probe(ctx, p)
 }
 
-// Watch starts to watch an interface for a test packet that is sent from elsewhere.
+// Watch starts to watch an interface for a test packet that Probe sends, possibly on another host.
 func (n *Network) Watch(ctx context.Context, w probe.Watch) (ProbeWatch, error) {
 	return n.kernel.Watch(ctx, w)
 }
 
-// Leases describes what DHCP gives each of a guest's interfaces, for people to read.
+// Leases describes the addresses and settings that DHCP gives each of a guest's interfaces, for people to read.
 func (n *Network) Leases(b *agentpb.Boot) []string {
 	var out []string
 	for _, i := range b.Interfaces {
@@ -406,10 +410,11 @@ func (n *Network) Leases(b *agentpb.Boot) []string {
 	return out
 }
 
-// dialTimeout is how long a guest may take to accept a connection from an Instance Connect endpoint.
+// dialTimeout is how long a guest may take to accept a connection from DialFrom.
 const dialTimeout = 8 * time.Second
 
-// DialFrom connects to a guest from the network namespace of an Instance Connect endpoint on this host.
+// DialFrom connects to a guest from the network namespace of an Instance Connect endpoint, EC2's tunnel to instances
+// without a public address. eni is the ID of the endpoint's interface on this host.
 func (n *Network) DialFrom(ctx context.Context, eni string, to netip.AddrPort) (c net.Conn, err error) {
 	err = n.kernel.InServiceNamespace(eni, func() error {
 		d := net.Dialer{Timeout: dialTimeout}
@@ -421,8 +426,9 @@ func (n *Network) DialFrom(ctx context.Context, eni string, to netip.AddrPort) (
 	return c, err
 }
 
-// ProbeWatch is a running watch for a test packet. See Network.Watch.
+// ProbeWatch observes an interface until End or Close, to see whether a test packet arrives.
 type ProbeWatch interface {
+	// End stops watching, and reports what happened to the test packet with the given source port.
 	End(ctx context.Context, sourcePort int) (probe.WatchResult, error)
 	Close()
 }

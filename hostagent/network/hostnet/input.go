@@ -15,15 +15,18 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Input builds the network plan's input from a host's assignments, keyed by item. It assumes that no guest has stopped
-// on the host. It returns one error for each value that cannot be parsed.
+// Input is networkInput for a plain map of assignments by key, on a host where no guest has stopped. It returns one
+// error for each value that cannot be parsed.
 func Input(items map[string]*agentpb.Item, prefix string, pool netip.Prefix) (plan.Host, []error) {
 	return networkInput(assigned.Of(items), prefix, pool, func(*agentpb.Boot) bool { return false })
 }
 
-// networkInput builds the network plan's input from the assignments. Values that cannot be parsed are left out and
-// returned as errors, because one bad value must not take down the network of other guests. A boot that has ended loses
-// its public addresses here, because another host may have them by now.
+// networkInput converts the assignments (the desired state that the control plane sends) to the input of package plan.
+// prefix begins the names of network devices, and pool is the range of public addresses. Values that cannot be parsed
+// are left out and returned as errors, because one bad value must not take down the network of other guests.
+//
+// bootEnded reports whether a guest has stopped. Such a guest gets no public addresses, because another host may have
+// them by now.
 func networkInput(set *assigned.Set, prefix string, pool netip.Prefix, bootEnded func(*agentpb.Boot) bool) (plan.Host, []error) {
 	in := parser{vpcs: map[string]*plan.VPC{}, lists: map[string]plan.PrefixList{}}
 	host := plan.Host{Prefix: prefix, PublicPool: pool}
@@ -44,7 +47,7 @@ func networkInput(set *assigned.Set, prefix string, pool netip.Prefix, bootEnded
 		}
 	})
 
-	// Security groups, and the prefix lists that their rules refer to.
+	// Security groups, and the prefix lists (named sets of CIDR blocks) that their rules refer to.
 	groups, members := map[string]*agentpb.Group{}, set.Members()
 	set.Each("group/", func(item *agentpb.Item) {
 		g := withMembers(item.GetGroup(), members[item.GetGroup().GetId()])
@@ -60,7 +63,7 @@ func networkInput(set *assigned.Set, prefix string, pool netip.Prefix, bootEnded
 
 	// The interfaces of guests.
 	set.Each("boot/", func(item *agentpb.Item) {
-		if item.Kept && bootEnded(item.GetBoot()) {
+		if item.Kept && bootEnded(item.GetBoot()) { // Kept: the control plane no longer assigns the guest to this host
 			return
 		}
 		for _, n := range item.GetBoot().GetInterfaces() {
@@ -80,8 +83,8 @@ func networkInput(set *assigned.Set, prefix string, pool netip.Prefix, bootEnded
 		}
 	})
 
-	// The interfaces of managed services. The "nat/" items also cover load balancer nodes, endpoints, VPN servers and
-	// mount targets.
+	// The interfaces of managed services. Despite their key, the "nat/" items describe not only NAT gateways, but also
+	// load balancers, endpoints, VPN servers and the mount targets of file systems.
 	set.Each("nat/", func(item *agentpb.Item) {
 		n := item.GetNat().GetInterface()
 		if item.GetNat().GetDeleted() {
@@ -112,11 +115,12 @@ func networkInput(set *assigned.Set, prefix string, pool netip.Prefix, bootEnded
 
 // parser converts assignments to the plan's types, and collects the errors instead of stopping at the first.
 type parser struct {
-	vpcs  map[string]*plan.VPC
-	lists map[string]plan.PrefixList
+	vpcs  map[string]*plan.VPC       // the VPCs converted so far, by ID
+	lists map[string]plan.PrefixList // the prefix lists converted so far, by ID
 	errs  []error
 }
 
+// prefix parses a CIDR block. An error is collected under what, the ID of the resource that has the block.
 func (r *parser) prefix(what, s string) netip.Prefix {
 	p, err := netip.ParsePrefix(s)
 	if err != nil {
@@ -125,6 +129,8 @@ func (r *parser) prefix(what, s string) netip.Prefix {
 	return p
 }
 
+// addr parses an IP address, which may be empty. An error is collected under what, the ID of the resource that has the
+// address.
 func (r *parser) addr(what, s string) netip.Addr {
 	if s == "" {
 		return netip.Addr{}
@@ -136,6 +142,7 @@ func (r *parser) addr(what, s string) netip.Addr {
 	return a
 }
 
+// vpc converts a VPC with its subnets, network ACLs and peering connections.
 func (r *parser) vpc(v *agentpb.VPC) *plan.VPC {
 	out := &plan.VPC{ID: v.Id, Account: v.Account, InternetGateway: v.InternetGateway, DNS: v.DnsSupport, CIDRs6: r.prefixes(v.Id, v.Ipv6Cidrs)}
 	out.Forwarders = r.forwarders(v)
@@ -162,7 +169,7 @@ func (r *parser) vpc(v *agentpb.VPC) *plan.VPC {
 func (r *parser) subnet(s *agentpb.Subnet) plan.Subnet {
 	out := plan.Subnet{ID: s.Id, CIDR: r.prefix(s.Id, s.Cidr), VNI: int(s.Vni), ACL: s.Acl, Zone: s.Zone}
 
-	if s.PublicRoute && len(s.Routes) == 0 { // an older control plane sends only this flag and no routes
+	if s.PublicRoute && len(s.Routes) == 0 { // an older control plane sends PublicRoute instead of a route to the internet
 		out.Routes = []plan.SubnetRoute{plan.ToInternet()}
 	}
 	for _, t := range s.Routes {
@@ -182,6 +189,8 @@ func (r *parser) subnet(s *agentpb.Subnet) plan.Subnet {
 	return out
 }
 
+// acl converts a network ACL, the stateless firewall of a subnet. For ICMP, an entry's two port fields hold the type
+// and the code.
 func (r *parser) acl(l *agentpb.ACL) plan.ACL {
 	out := plan.ACL{ID: l.Id}
 	for _, e := range slices.Concat(l.Entries, l.Ipv6Entries) {
@@ -201,6 +210,7 @@ func (r *parser) acl(l *agentpb.ACL) plan.ACL {
 	return out
 }
 
+// list converts a prefix list, a named set of CIDR blocks.
 func (r *parser) list(l *agentpb.PrefixList) plan.PrefixList {
 	out := plan.PrefixList{ID: l.GetId()}
 	for _, c := range slices.Concat(l.GetCidrs(), l.GetIpv6Cidrs()) {
@@ -209,7 +219,8 @@ func (r *parser) list(l *agentpb.PrefixList) plan.PrefixList {
 	return out
 }
 
-// addReferenced adds the prefix lists and the security groups of peered VPCs that the rules of a VPC's groups refer to.
+// addReferenced adds to v what the rules of its security groups refer to: prefix lists, and the member addresses of
+// groups in other (peered) VPCs. groups has all security groups by ID.
 func (r *parser) addReferenced(v *plan.VPC, groups map[string]*agentpb.Group) {
 	lists, others := map[string]bool{}, map[string]bool{}
 	for _, g := range v.Groups {
@@ -232,6 +243,7 @@ func (r *parser) addReferenced(v *plan.VPC, groups map[string]*agentpb.Group) {
 	}
 }
 
+// iface converts a network interface that is on this host.
 func (r *parser) iface(n *agentpb.Interface) plan.Interface {
 	mac, err := net.ParseMAC(n.Mac)
 	if err != nil {
@@ -263,6 +275,7 @@ func (r *parser) remote(n *agentpb.Remote) plan.Remote {
 	return out
 }
 
+// group converts a security group with its member addresses and rules.
 func (r *parser) group(g *agentpb.Group) plan.Group {
 	out := plan.Group{ID: g.Id}
 	for _, m := range slices.Concat(g.Members, g.Ipv6Members) {
@@ -289,8 +302,8 @@ func (r *parser) group(g *agentpb.Group) plan.Group {
 	return out
 }
 
-// withMembers returns a group with additional members. If there are any, it returns a copy that has both the IPv4 and
-// the IPv6 members in Members.
+// withMembers returns a security group with the addresses in members added. Unless members is empty, the result is a
+// copy whose Members field has all addresses, both IPv4 and IPv6.
 func withMembers(g *agentpb.Group, members []string) *agentpb.Group {
 	if len(members) == 0 {
 		return g
@@ -302,8 +315,8 @@ func withMembers(g *agentpb.Group, members []string) *agentpb.Group {
 	return out
 }
 
-// onAnotherHost reports whether a guest's interface is on another host, because the guest has not yet migrated here or
-// has already left.
+// onAnotherHost reports whether the interface eni of the guest b is on another host. That is so while the guest is
+// still migrating here (b.From is set), and after it has migrated away.
 func onAnotherHost(a *assigned.Set, b *agentpb.Boot, eni string, bootEnded func(*agentpb.Boot) bool) bool {
 	if b.From != nil {
 		return true
@@ -311,7 +324,7 @@ func onAnotherHost(a *assigned.Set, b *agentpb.Boot, eni string, bootEnded func(
 	return bootEnded(b) && a.Item("remote/"+eni) != nil
 }
 
-// members returns the addresses of the cluster's hosts and servers.
+// clusterAddresses returns the IP addresses of the cluster's hosts and control plane servers.
 func (r *parser) members(m *agentpb.Members) (out []netip.Addr) {
 	for _, a := range m.GetAddresses() {
 		out = append(out, r.addr("members", a))

@@ -21,8 +21,9 @@ func (s Settings) CheckIPv6() error {
 	return kernel.SupportsIPv6()
 }
 
-// lacksIPv6 reports whether a VPC has an IPv6 block although this host does not support IPv6. Such a host still serves
-// the VPC's IPv4 traffic. A check that timed out proves nothing, and must not take IPv6 away from running guests.
+// lacksIPv6 reports whether one of the VPCs has an IPv6 block although this host does not support IPv6. The host then
+// serves only IPv4. A timeout of checkIPv6 counts as support, so that a slow check cannot take IPv6 away from running
+// guests.
 func (p *planner) lacksIPv6(vpcs []plan.VPC) bool {
 	if p.checkIPv6 == nil || !slices.ContainsFunc(vpcs, func(v plan.VPC) bool { return len(v.CIDRs6) > 0 }) {
 		return false
@@ -31,7 +32,7 @@ func (p *planner) lacksIPv6(vpcs []plan.VPC) bool {
 	return err != nil && !errors.Is(err, context.DeadlineExceeded)
 }
 
-// prefixesOf returns the IPv6 prefixes that are delegated to a guest's interfaces in a VPC.
+// prefixesOf returns the IPv6 prefixes (whole address ranges) that are assigned to a guest's interfaces in a VPC.
 func prefixesOf(b *agentpb.Boot, vpc string) (out []netip.Prefix) {
 	for _, n := range b.Interfaces {
 		for _, text := range n.Ipv6Prefixes {
@@ -43,7 +44,7 @@ func prefixesOf(b *agentpb.Boot, vpc string) (out []netip.Prefix) {
 	return out
 }
 
-// addrs parses a list of addresses.
+// addrs parses a list of addresses. what names their resource in errors.
 func (r *parser) addrs(what string, list []string) (out []netip.Addr) {
 	for _, s := range list {
 		out = append(out, r.addr(what, s))
@@ -51,7 +52,7 @@ func (r *parser) addrs(what string, list []string) (out []netip.Addr) {
 	return out
 }
 
-// prefixes parses a list of CIDR blocks.
+// prefixes parses a list of CIDR blocks. what names their resource in errors.
 func (r *parser) prefixes(what string, list []string) (out []netip.Prefix) {
 	for _, s := range list {
 		out = append(out, r.prefix(what, s))
@@ -59,7 +60,7 @@ func (r *parser) prefixes(what string, list []string) (out []netip.Prefix) {
 	return out
 }
 
-// addMember adds an address or a delegated prefix to a security group.
+// addMember adds s, an IP address or an interface's IPv6 prefix, to the members of a security group.
 func (r *parser) addMember(g *plan.Group, s string) {
 	if strings.Contains(s, "/") {
 		g.Prefixes6 = append(g.Prefixes6, r.prefix(g.ID, s))

@@ -15,8 +15,8 @@ import (
 )
 
 // lanInput returns the interfaces that connect this host's guests directly to a physical LAN. It leaves out guests that
-// have not yet migrated here or have already left, so a MAC address is never on two hosts. The returned tap devices
-// include those guests' taps.
+// have not yet migrated here or have already left, so a MAC address is never on two hosts. taps names the tap devices
+// (QEMU's virtual network devices) of all LAN interfaces, even those left out, so that none is deleted.
 func lanInput(set *assigned.Set, prefix string, bootEnded func(*agentpb.Boot) bool) (interfaces []plan.LANInterface, taps []string, errs []error) {
 	set.Each("boot/", func(item *agentpb.Item) {
 		b := item.GetBoot()
@@ -42,13 +42,15 @@ func lanInput(set *assigned.Set, prefix string, bootEnded func(*agentpb.Boot) bo
 
 func toLAN(l *agentpb.LAN) plan.LAN { return plan.LAN{Device: l.Device, VLAN: int(l.Vlan)} }
 
-// appliedLANs remembers the LAN interfaces that were last applied.
+// appliedLANs remembers which guest interfaces were last connected to physical LANs, so that unchanged ones need no
+// work.
 type appliedLANs struct {
-	valid      bool // false after an error, and when a full check is due
+	valid      bool // false forces the next applyLANs to run: after an error, and at each periodic check
 	interfaces []plan.LANInterface
 }
 
-// applyLANs applies the LAN interfaces. Between full checks, it skips a list that has not changed.
+// applyLANs connects the given guest interfaces to their physical LANs. It does nothing if n.lans is valid and has the
+// same list.
 func (n *Network) applyLANs(ctx context.Context, interfaces []plan.LANInterface) error {
 	if n.lans.valid && reflect.DeepEqual(n.lans.interfaces, interfaces) {
 		return nil
@@ -58,12 +60,12 @@ func (n *Network) applyLANs(ctx context.Context, interfaces []plan.LANInterface)
 	return err
 }
 
-// announceOnLAN tells the LAN's switches that an interface is now on this host. It repeats the announcement, because a
-// new bridge port can lose its first frames.
+// announceOnLAN tells the LAN's switches that the interface with the ID eni is now on this host. It repeats the
+// announcement, because a device that was just added to a bridge can lose its first frames.
 func (n *Network) announceOnLAN(eni string) {
 	for _, pause := range announceDelays {
 		time.Sleep(pause)
-		_ = n.kernel.AnnounceOnLAN(eni) // the guest's own frames have the same effect
+		_ = n.kernel.AnnounceOnLAN(eni) // harmless if it fails: switches also learn from the guest's own frames
 	}
 }
 
@@ -76,7 +78,9 @@ func (n *Network) describeLAN(i *agentpb.Interface) string {
 	return fmt.Sprintf("%s gets its address from the LAN %s (%s)", i.Id, i.Lan.Name, connection)
 }
 
-// LANs checks the host's network device for each assigned LAN, and returns the problems and warnings.
+// LANs returns a status for each physical LAN that this host should offer to guests. The status has a problem if the
+// host's network device for the LAN is unusable, and a warning if guests on the LAN could reach the tunnels between
+// hosts.
 func (n *Network) LANs() (out []*agentpb.LANStatus) {
 	var links plan.HostLinks
 	var linksErr error
@@ -98,7 +102,7 @@ func (n *Network) LANs() (out []*agentpb.LANStatus) {
 	return out
 }
 
-// LANs reports that a simulated host has every device that it is assigned.
+// LANs reports each assigned physical LAN as usable, because a simulated host has no devices to check.
 func (n *Simulated) LANs() (out []*agentpb.LANStatus) {
 	n.cfg.Set.Each("lan/", func(item *agentpb.Item) { out = append(out, &agentpb.LANStatus{Id: item.GetLan().GetId()}) })
 	return out

@@ -13,17 +13,18 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Flows returns the means to move a migrating guest's tracked connections to another host. Security groups are
-// stateful, so the new host needs the kernel's connection tracking entries to keep those connections open.
+// Flows returns an object that moves a migrating guest's open connections to another host. Security groups let a packet
+// of an open connection pass only if the kernel's connection tracking table has an entry for it, so the new host needs
+// those entries.
 func (n *Network) Flows() migrate.Flows { return flows{n.kernel, n.cfg.lanPool()} }
 
-// flows dumps and restores the tracked connections of a guest's interfaces.
+// flows dumps and restores the kernel's connection tracking entries for a guest's interfaces.
 type flows struct {
 	kernel *kernel.Kernel
-	pool   netip.Prefix // the public pool if it is on the host's LAN, and otherwise invalid
+	pool   netip.Prefix // the cloud's range of public addresses if it is part of the host's LAN; else the zero value
 }
 
-// Dump implements migrate.Flows.
+// Dump returns a guest's connection tracking entries as JSON, by VPC.
 func (f flows) Dump(ctx context.Context, b *agentpb.Boot) ([]byte, error) {
 	out := map[string][]conntrack.MigratedFlow{}
 	for vpc, of := range addressesOf(b) {
@@ -35,7 +36,8 @@ func (f flows) Dump(ctx context.Context, b *agentpb.Boot) ([]byte, error) {
 	return json.Marshal(out)
 }
 
-// Restore implements migrate.Flows.
+// Restore adds the entries from Dump to this host's kernel. It also tells the LAN that the guest's public addresses are
+// now here.
 func (f flows) Restore(ctx context.Context, b *agentpb.Boot, text []byte) error {
 	var in map[string][]conntrack.MigratedFlow
 	var errs []error
@@ -69,8 +71,8 @@ func addressesOf(b *agentpb.Boot) map[string][]netip.Addr {
 	return out
 }
 
-// announceDelays are the pauses before each announcement of an address that has moved here. A router may ignore the
-// first announcement if it has just heard from the previous host.
+// announceDelays are the pauses before each announcement to the LAN that an address has moved to this host. There are
+// several, because a router may ignore the first if it has just heard from the address's previous host.
 var announceDelays = []time.Duration{0, 1200 * time.Millisecond, 2 * time.Second}
 
 // publicAddressesOf returns all public addresses of a guest, including those of its secondary private addresses.
@@ -90,8 +92,8 @@ func publicAddressesOf(b *agentpb.Boot) (public []netip.Addr) {
 	return public
 }
 
-// announce sends gratuitous ARP on the LAN that contains the pool, so that neighbors send a guest's public traffic to
-// this host.
+// announce broadcasts unrequested (gratuitous) ARP messages for a guest's public addresses, so that the LAN sends their
+// traffic to this host. pool is the cloud's range of public addresses, and selects the LAN.
 func announce(b *agentpb.Boot, pool netip.Prefix) {
 	public := publicAddressesOf(b)
 	for _, pause := range announceDelays {

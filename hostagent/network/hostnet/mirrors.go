@@ -11,7 +11,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// addMirrors adds the traffic mirror sessions to the interfaces whose packets they copy.
+// addMirrors adds the traffic mirror sessions to the interfaces in host. A session sends copies of an interface's
+// packets to a target address. addMirrors returns an error for each value that cannot be parsed.
 func addMirrors(host *plan.Host, set *assigned.Set) []error {
 	var r parser
 	set.Each("mirror/", func(item *agentpb.Item) {
@@ -29,9 +30,10 @@ func addMirrors(host *plan.Host, set *assigned.Set) []error {
 	return r.errs
 }
 
+// mirrorSession converts a session with its filter rules, which select the packets to copy.
 func (r *parser) mirrorSession(s *agentpb.Mirror_Session) plan.MirrorSession {
 	out := plan.MirrorSession{ID: s.Id, VNI: int(s.Vni), Target: r.addr(s.Id, s.Target), DNS: s.Dns}
-	out.TargetMAC, _ = net.ParseMAC(s.TargetMac) // without a MAC address, packets go through the router
+	out.TargetMAC, _ = net.ParseMAC(s.TargetMac) // without the target's MAC address, the copies go through the VPC's router
 	for _, rule := range s.Rules {
 		x := plan.MirrorRule{
 			Egress: rule.Egress, Accept: rule.Accept, Protocol: int(rule.Protocol),
@@ -46,6 +48,7 @@ func (r *parser) mirrorSession(s *agentpb.Mirror_Session) plan.MirrorSession {
 	return out
 }
 
+// mirrorPorts returns the first and last port of a filter rule's range, or nil if the rule has no range.
 func mirrorPorts(p *agentpb.Mirror_Ports) *[2]uint16 {
 	if p == nil {
 		return nil

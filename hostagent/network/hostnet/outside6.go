@@ -14,20 +14,22 @@ import (
 
 // Outside6Settings are the operator's settings for IPv6 traffic between guests and networks outside the cloud.
 type Outside6Settings struct {
-	Mode plan.Mode6
+	Mode plan.Mode6   // whether and how guests reach outside networks over IPv6
 	Pool netip.Prefix // the range from which VPCs get their IPv6 blocks; the zero value if there is none
-	// PrivateLAN lets plan.Mode6LAN use a LAN that has only unique local addresses.
+	// PrivateLAN lets guests use addresses from the host's LAN (plan.Mode6LAN) even if the LAN has only unique local
+	// addresses, which the internet does not route.
 	PrivateLAN bool
 }
 
 // outside6 is the host's current IPv6 connectivity to networks outside the cloud.
 type outside6 struct {
-	config    plan.Outside6 // without the parts that addGuests6 fills in
-	problem   error         // why no IPv6 packet can leave the host
+	config    plan.Outside6 // without the details of guests, which addGuests6 adds for each plan
+	problem   error         // why no IPv6 packet can leave the host; nil if packets can
 	addresses []netip.Addr  // the host's own IPv6 addresses
 }
 
-// Resolve combines the settings with the host's IPv6 uplink. The error says why no packet can leave the host.
+// Resolve returns the IPv6 configuration that results from the settings and from up, the host's connection to its LAN.
+// The error says why no IPv6 packet can leave the host.
 func (s Outside6Settings) Resolve(up kernel.Uplink6) (plan.Outside6, error) {
 	way := plan.Outside6{Mode: s.Mode, Pool: s.Pool, Uplinks: up.Devices}
 	switch {
@@ -42,8 +44,9 @@ func (s Outside6Settings) Resolve(up kernel.Uplink6) (plan.Outside6, error) {
 	return way, nil
 }
 
-// refreshOutside6 reads the host's IPv6 addresses and routes. uplinks are the IPv4 uplink devices. A failure does not
-// affect IPv4, and keeps the previous result.
+// refreshOutside6 reads the host's IPv6 addresses and routes, and stores and returns the resulting configuration.
+// uplinks are the devices through which IPv4 leaves the host. If reading fails, the previous configuration stays in
+// use.
 func (n *Network) refreshOutside6(uplinks []string) plan.Outside6 {
 	was := n.outside6.Load()
 	var now outside6
@@ -69,7 +72,7 @@ func (n *Network) refreshOutside6(uplinks []string) plan.Outside6 {
 	return now.config
 }
 
-// report adds the IPv6 connectivity to a host's status.
+// report fills in the IPv6 fields of s, the status of the host's connection to outside networks.
 func (o *outside6) report(s *agentpb.EdgeStatus, settings Outside6Settings) {
 	s.Ipv6Mode = string(settings.Mode)
 	if o.config.LANPrefix.IsValid() {
@@ -83,11 +86,11 @@ func (o *outside6) report(s *agentpb.EdgeStatus, settings Outside6Settings) {
 	}
 }
 
-// simulatedUplink6 is the LAN of all simulated hosts.
+// simulatedUplink6 is the IPv6 LAN to which all simulated hosts pretend to be connected.
 var simulatedUplink6 = kernel.Uplink6{Devices: []string{"sim0"}, Prefix: netip.MustParsePrefix("2001:db8:0:1::/64"), PrefixLink: "sim0"}
 
-// addGuests6 adds the details of this host's interfaces to o: the IDs from which their addresses on the LAN are formed,
-// and the interfaces whose guests have stopped.
+// addGuests6 adds two things about this host's interfaces to o. LANIDs gets, for each IPv6 address in a VPC, the low 64
+// bits of the address that stands for it on the LAN. Withdrawn gets the interfaces whose guests have stopped.
 func addGuests6(o *plan.Outside6, set *assigned.Set, bootEnded func(*agentpb.Boot) bool) {
 	o.LANIDs, o.Withdrawn = map[netip.Addr]uint64{}, map[string]bool{}
 	add := func(n *agentpb.Interface) {
@@ -100,7 +103,7 @@ func addGuests6(o *plan.Outside6, set *assigned.Set, bootEnded func(*agentpb.Boo
 
 	set.Each("nat/", func(item *agentpb.Item) { add(item.GetNat().GetInterface()) })
 
-	running := map[string]bool{} // an interface can belong to both an old boot and a newer boot
+	running := map[string]bool{} // by interface ID; an instance can be listed twice, as stopped and as started again
 	set.Each("boot/", func(item *agentpb.Item) {
 		for _, n := range item.GetBoot().GetInterfaces() {
 			if len(n.Ipv6Addresses)+len(n.Ipv6Prefixes) > 0 {

@@ -9,37 +9,39 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// planner computes network plans from snapshots of the host's assignments.
+// planner computes network plans, which list the devices, routes and firewall rules that the kernel should have. Its
+// input is a snapshot of the assignments, the desired state that the control plane sends to this host.
 type planner struct {
 	cfg  *Config
-	last localState // the state that the previous plan was based on
-	// checkIPv6 is Settings.CheckIPv6 on a real host, and otherwise nil.
+	last localState // what the previous plan was based on, besides the assignments
+	// checkIPv6 returns an error if this host cannot give guests IPv6. It is nil on a simulated host.
 	checkIPv6 func() error
-	// supportsForwarders reports whether the kernel can return replies to a load balancer node that preserves client
-	// addresses. It is nil on a simulated host.
+	// canPreserveClientIP reports whether the kernel supports load balancers that pass on a client's source address.
+	// The target's replies must then be redirected to the load balancer. It is nil on a simulated host.
 	supportsForwarders func() bool
 }
 
 // localState holds the inputs of a plan other than the assignments.
 type localState struct {
-	env   environment
-	ended map[string]bool // whether each boot (one run of an instance) had ended, by instance ID and epoch
+	env   environment     // the host's uplinks and kernel features
+	ended map[string]bool // whether each guest had stopped, by instance ID and epoch (the number of the instance's run)
 }
 
 // planResult is a network plan together with its input.
 type planResult struct {
-	input   plan.Host
-	desired plan.Desired
-	lans    []plan.LANInterface
-	errs    []error // values that could not be parsed and were left out
+	input   plan.Host           // the parsed assignments
+	desired plan.Desired        // what the kernel should have
+	lans    []plan.LANInterface // the guest interfaces that connect directly to a physical LAN
+	errs    []error             // values that could not be parsed and were left out
 }
 
-// planUpdate holds the plans for one update. before and after cover only the changed part of the assignments, and full
-// covers all of them. Either the pair or full can be nil.
+// planUpdate holds the plans for one update. before and after cover only the changed part of the assignments, in its
+// old and new state; both are nil if no incremental update is possible. full covers all assignments, and is nil if it
+// is not needed.
 type planUpdate struct{ before, after, full *planResult }
 
-// next computes the plans for a snapshot. A caller that does not apply them must request a full snapshot next, because
-// each partial snapshot builds on the previous snapshot.
+// next computes the plans for the snapshot v. A partial snapshot has only the changes since the previous one, so a
+// caller that does not apply the plans must request a full snapshot next time.
 func (p *planner) next(v assigned.View, env environment) (out planUpdate, err error) {
 	now := localState{env, map[string]bool{}}
 	if v.After != nil {
@@ -64,7 +66,7 @@ func (p *planner) next(v assigned.View, env environment) (out planUpdate, err er
 // plan builds the plan for all or part of the assignments.
 func (p *planner) plan(set *assigned.Set, s localState) (*planResult, error) {
 	out := new(planResult)
-	// Save in s whether each boot has ended, so that the next update can reproduce this plan as its "before" plan.
+	// Save in s whether each guest has stopped, so that the next update can reproduce this plan as its "before" plan.
 	bootEnded := func(b *agentpb.Boot) bool {
 		key := fmt.Sprint(b.GetInstanceId(), " ", b.GetEpoch())
 		if _, known := s.ended[key]; !known {
@@ -100,8 +102,8 @@ func (p *planner) plan(set *assigned.Set, s localState) (*planResult, error) {
 	return out, nil
 }
 
-// incomingTaps returns the tap devices of guests that are migrating here. They must not be deleted: QEMU has them open
-// before their interfaces appear in the plan.
+// incomingTaps returns the names of the tap devices (QEMU's virtual network devices) of guests that are migrating here.
+// QEMU opens these devices before the plan lists their interfaces, so they must not be deleted as unused.
 func incomingTaps(set *assigned.Set, prefix string) (taps []string) {
 	set.Each("boot/", func(i *agentpb.Item) {
 		if b := i.GetBoot(); b.From != nil {

@@ -12,11 +12,11 @@ import (
 // service is a goroutine that runs one server for a VPC, such as its DNS resolver or a subnet's DHCP server.
 type service struct {
 	cancel context.CancelFunc
-	done   chan struct{}
+	done   chan struct{} // closed when the goroutine has returned
 }
 
-// wantedServices returns the run function of each service that the planned VPCs need, by a unique name. It also tells
-// the metadata service that the VPCs' guests may have changed.
+// wantedServices returns the run function of each service that the VPCs in input need, by a unique name such as
+// "dns/vpc-ID". It also tells the metadata service that the VPCs' guests may have changed.
 func (n *Network) wantedServices(input plan.Host) map[string]func(context.Context) error {
 	out := map[string]func(context.Context) error{}
 	for _, v := range input.VPCs {
@@ -37,7 +37,7 @@ func (n *Network) wantedServices(input plan.Host) map[string]func(context.Contex
 		for _, s := range v.Subnets {
 			seg := dhcp.Segment{VPCID: v.ID, SubnetID: s.ID, Device: plan.BridgeName(s.ID)}
 			out["dhcp/"+s.ID] = func(ctx context.Context) error { return n.dhcp.Serve(ctx, seg) }
-			if s.CIDR6.IsValid() && !input.NoIPv6 { // the name includes the block, so a new block restarts the service
+			if s.CIDR6.IsValid() && !input.NoIPv6 { // the key includes the IPv6 range, so a new range restarts the service
 				seg6 := dhcp.Segment6{Segment: seg, CIDR: s.CIDR6, Router: plan.RouterLinkLocal}
 				out["dhcp6/"+s.ID+"/"+s.CIDR6.String()] = func(ctx context.Context) error { return n.dhcp.Serve6(ctx, seg6) }
 			}

@@ -15,16 +15,16 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Simulated is the network of a simulated host. Its tap devices are only records, so that simulated guests go through
-// the same boot steps as real guests. The records are on the host's simulated disk, so they survive an agent restart as
-// real devices do.
+// Simulated is the network of a simulated host. It creates no real tap devices (a guest's virtual network devices), but
+// stores the state of each in a file, so that simulated guests go through the same boot steps as real guests. The files
+// are on the host's simulated disk, so they survive an agent restart as real devices do.
 type Simulated struct {
 	cfg   Config
-	wake  chan struct{}
-	nodes []string // the interface IDs of the load balancer nodes and VPN servers that were last reported
+	wake  chan struct{} // tells Run that the assignments have changed
+	nodes []string      // the interface IDs of the load balancers and VPN servers whose status was last reported
 }
 
-// NewSimulated returns the network of a host with cfg.Disk.
+// NewSimulated returns the network of a simulated host, which stores its state on cfg.Disk.
 func NewSimulated(cfg Config) *Simulated {
 	return &Simulated{cfg: cfg, wake: make(chan struct{}, 1)}
 }
@@ -33,32 +33,32 @@ func (n *Simulated) setTapState(tap string, s boot.TapState) error {
 	return n.cfg.Disk.Write(simdisk.Taps+tap, []byte(strconv.Itoa(int(s))))
 }
 
-// Apply implements boot.Network.
+// Apply does nothing, because a simulated guest needs no network setup.
 func (n *Simulated) Apply(context.Context, *agentpb.Boot) error { return nil }
 
-// Tap implements boot.Network.
+// Tap returns the stored state of an interface's tap device.
 func (n *Simulated) Tap(_ context.Context, nic boot.NIC) (boot.TapState, error) {
 	f, _ := n.cfg.Disk.Read(simdisk.Taps + nic.Tap)
 	state, _ := strconv.Atoi(string(f.Content)) // a missing file gives 0, which is TapAbsent
 	return boot.TapState(state), nil
 }
 
-// CreateTap implements boot.Network.
+// CreateTap stores that an interface's tap device exists, but is not yet connected to its VPC.
 func (n *Simulated) CreateTap(_ context.Context, nic boot.NIC) error {
 	return n.setTapState(nic.Tap, boot.TapInHost)
 }
 
-// AttachTap implements boot.Network.
+// AttachTap stores that an interface's tap device is connected to its VPC.
 func (n *Simulated) AttachTap(_ context.Context, nic boot.NIC) error {
 	return n.setTapState(nic.Tap, boot.TapAttached)
 }
 
-// RemoveTap implements boot.Network.
+// RemoveTap deletes the stored state of an interface's tap device.
 func (n *Simulated) RemoveTap(_ context.Context, nic boot.NIC) error {
 	return n.cfg.Disk.Remove(simdisk.Taps + nic.Tap)
 }
 
-// Changed tells Run that the assignments have changed.
+// Changed tells Run that the assignments, the desired state from the control plane, have changed.
 func (n *Simulated) Changed() {
 	select {
 	case n.wake <- struct{}{}:
@@ -66,7 +66,7 @@ func (n *Simulated) Changed() {
 	}
 }
 
-// Run reports NAT gateways, load balancer nodes and VPN servers as ready after each change, until ctx ends.
+// Run reports all NAT gateways, load balancers and VPN servers as ready after each change, until ctx ends.
 func (n *Simulated) Run(ctx context.Context) {
 	for {
 		n.cfg.ReportNATs(NATStatuses(n.cfg.Set.NATs(), func(string, string) (bool, bool) { return true, true }))
@@ -82,30 +82,31 @@ func (n *Simulated) Run(ctx context.Context) {
 // Leases returns nil, because a simulated host has no DHCP server.
 func (n *Simulated) Leases(*agentpb.Boot) []string { return nil }
 
-// Answers reports true: a simulated guest configures every interface that it is given.
+// Answers reports whether a guest answers ARP requests on an interface. A simulated guest always does.
 func (n *Simulated) Answers(context.Context, *agentpb.Interface) (bool, error) { return true, nil }
 
-// Objects returns nil, because a simulated host has no kernel objects.
+// Objects returns nil, because a simulated host has no devices or firewall rules to list.
 func (n *Simulated) Objects(context.Context, *agentpb.Boot) ([]kernel.Object, error) {
 	return nil, nil
 }
 
-// Probe fails, because simulated guests have no network.
+// Probe would send a test packet from a guest's interface. It fails, because simulated guests have no network.
 func (n *Simulated) Probe(context.Context, probe.Packet) (probe.Result, error) {
 	return probe.Result{}, errors.New("cannot send a probe: this host's guests are simulated and have no network")
 }
 
-// DialFrom fails, because simulated guests have no network.
+// DialFrom would connect to a guest. It fails, because simulated guests have no network.
 func (n *Simulated) DialFrom(context.Context, string, netip.AddrPort) (net.Conn, error) {
 	return nil, errors.New("cannot connect: this host's guests are simulated and have no network")
 }
 
-// Watch fails, because simulated guests have no network.
+// Watch would wait for a test packet. It fails, because simulated guests have no network.
 func (n *Simulated) Watch(context.Context, probe.Watch) (ProbeWatch, error) {
 	return nil, errors.New("cannot watch for a probe: this host's guests are simulated and have no network")
 }
 
-// reportNodes reports the status of simulated load balancer nodes and VPN servers. All of their targets are healthy.
+// reportNodes tells the control plane that this host's load balancers and VPN servers (its nodes) work, and that all
+// load balancer targets are healthy. It withdraws the status of nodes that no longer exist.
 func (n *Simulated) reportNodes() {
 	var now []string
 	for _, node := range n.cfg.Set.NATs() {

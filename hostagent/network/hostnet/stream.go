@@ -8,7 +8,8 @@ import (
 	"github.com/micacloud/mica/internal/guest/guestexec"
 )
 
-// OpenStream starts a script in a guest, and returns the connection that the script opens to the metadata service.
+// OpenStream runs a script in an instance through its guest agent. The script connects back to the metadata service,
+// and OpenStream returns that connection as a two-way channel to the guest.
 func (n *Network) OpenStream(ctx context.Context, agent guestexec.Agent, instance, script string) (io.ReadWriteCloser, error) {
 	return n.imds.OpenStream(ctx, agent, instance, script)
 }

@@ -13,24 +13,25 @@ import (
 // tableWatch decides when to read the entries of the kernel's connection tracking table, which all guests share.
 // Reading the table's size is cheap, but reading the entries of a full table takes most of a second.
 type tableWatch struct {
-	count int // the number of entries when they were last read
-	read  time.Time
+	count int       // the number of entries when they were last read
+	read  time.Time // when the entries were last read
 }
 
-// tableRereadInterval is how often the entries of a crowded table are read if it does not grow.
+// tableRereadInterval is how often the entries are read while the table is at least half full but does not grow.
 const tableRereadInterval = 10 * time.Second
 
-// crowded reports whether the table is so full that an account can exceed its limit. An account may hold as many
-// entries as are still free, so this requires a table that is at least half full.
+// crowded reports whether the table is at least half full. Only then can an account be over its limit, which is to use
+// no more entries than are still free.
 func crowded(count, capacity int) bool { return capacity > 0 && count >= capacity/2 }
 
-// due reports whether the entries of a crowded table must be read again.
+// due reports whether the entries must be read again, because the table has grown by a sixteenth of its capacity or
+// tableRereadInterval has passed.
 func (w tableWatch) due(count, capacity int, now time.Time) bool {
 	return count-w.count >= capacity/16 || now.Sub(w.read) >= tableRereadInterval
 }
 
-// tablePause returns the time until the table's size is checked again. It is short, because guests can open 100,000
-// connections in a second.
+// tableCheckDelay returns the time until the table's size is checked again. It is short, and shorter once the table
+// starts to fill, because guests can open 100,000 connections in a second.
 func tablePause(count, capacity int) time.Duration {
 	if count <= capacity/8 {
 		return time.Second
@@ -38,7 +39,8 @@ func tablePause(count, capacity int) time.Duration {
 	return 200 * time.Millisecond
 }
 
-// limitConnections keeps any one account from filling the connection tracking table, until ctx ends. See plan.Throttle.
+// limitConnections keeps any one account from filling the connection tracking table, until ctx ends. It blocks new
+// outside connections for an account that uses as many entries as are still free.
 func (n *Network) limitConnections(ctx context.Context) {
 	var watch tableWatch
 
@@ -46,7 +48,7 @@ func (n *Network) limitConnections(ctx context.Context) {
 		count, capacity, err := conntrack.Usage()
 
 		switch now := time.Now(); {
-		case err != nil: // the conntrack module is not loaded until the first VPC exists
+		case err != nil: // the kernel's connection tracking module is not loaded until the first VPC exists
 		case !crowded(count, capacity):
 			watch = tableWatch{}
 			n.throttle(ctx, nil)

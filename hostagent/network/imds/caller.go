@@ -10,8 +10,8 @@ import (
 )
 
 const (
-	// defaultRate is EC2's limit for link-local services, in packets per second for each interface. A request counts as
-	// one packet.
+	// defaultRate is the default number of requests per second that each guest interface may send. EC2 has the same
+	// limit, but counts packets.
 	defaultRate = 1024
 	// maxConns limits an interface's open connections, so that no guest can use up the agent's file descriptors.
 	maxConns = 128
@@ -20,31 +20,31 @@ const (
 // vpcServer is the metadata service in one VPC. It implements http.Handler.
 type vpcServer struct {
 	*Server
-	id          string
-	hint, hint6 chan struct{} // make the IPv4 and IPv6 listeners reread the hop limits
+	id          string        // the VPC's ID
+	hint, hint6 chan struct{} // tell the IPv4 and IPv6 listeners that the guests' settings have changed
 
-	mu           sync.Mutex
-	callers      map[netip.Addr]*caller
-	unknownConns int // open connections from addresses that belong to no guest
+	mu           sync.Mutex             // guards the fields below
+	callers      map[netip.Addr]*caller // by the interface's address
+	unknownConns int                    // open connections from addresses that belong to no guest
 }
 
 // caller holds the limits and cached data of one guest interface.
 type caller struct {
 	mu       sync.Mutex
-	boot     *agentpb.Boot
-	tree     *tree
-	tokens   float64   // left in the rate limiter's token bucket
-	filled   time.Time // when the bucket was last refilled
-	conns    int
-	epoch    int64           // identifies the boot (one run of the instance)
-	reported map[string]bool // the boot steps that were already reported in this epoch
+	boot     *agentpb.Boot   // describes the current run of the interface's instance
+	tree     *tree           // the metadata, built from boot
+	tokens   float64         // requests left in the rate limiter's token bucket
+	filled   time.Time       // when the bucket was last refilled
+	conns    int             // the number of open connections
+	epoch    int64           // the number of the instance's run to which reported applies
+	reported map[string]bool // the names of the steps that reportStep has already reported
 
-	role    roleCache
-	connect connectCache
+	role    roleCache    // the credentials of the instance's IAM role
+	connect connectCache // the SSH keys from EC2 Instance Connect
 }
 
-// caller returns the state of the interface that has an address, and the metadata that it may read. It returns nil if
-// no guest has the address.
+// caller returns the state of the guest interface that has the address ip, and the metadata that this guest may read.
+// Both are nil if no guest has the address.
 func (v *vpcServer) caller(ip netip.Addr) (*caller, *tree) {
 	boot := v.cfg.Guests.Boot(v.id, ip)
 	ip = limitKey(boot, v.id, ip)
@@ -72,7 +72,8 @@ func (v *vpcServer) caller(ip netip.Addr) (*caller, *tree) {
 	return c, c.tree
 }
 
-// allow applies the interface's rate limit to one request. A negative rate means no limit.
+// allow reports whether the interface may make another request, at a limit of rate requests per second. A negative rate
+// means no limit.
 func (c *caller) allow(rate int, now time.Time) bool {
 	if rate < 0 {
 		return true
@@ -91,7 +92,8 @@ func (c *caller) allow(rate int, now time.Time) bool {
 	return true
 }
 
-// reportStep reports that a guest has reached a boot step. Each step is reported only once per boot.
+// reportStep tells the agent that a starting guest has made progress, such as fetching its user data. Each named step
+// is reported only once for each run of the instance.
 func (v *vpcServer) reportStep(c *caller, name string) {
 	c.mu.Lock()
 	done := c.reported[name]
@@ -138,8 +140,8 @@ func (l *limitListener) Accept() (net.Conn, error) {
 	}
 }
 
-// acquire counts a new connection from an address, and returns the function that releases it. It returns false if the
-// connection must be refused.
+// acquireConn counts a new connection from an address against maxConns, and returns the function to call when the
+// connection closes. It returns false if the connection must be refused.
 func (v *vpcServer) acquire(ip netip.Addr) (leave func(), ok bool) {
 	if !allowsAddress(v.cfg.Guests.Boot(v.id, ip), ip) {
 		return nil, false

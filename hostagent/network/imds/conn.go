@@ -9,21 +9,22 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// conn is an accepted connection.
+// conn is a guest's connection to the metadata service.
 type conn struct {
 	*net.TCPConn
 	ip      netip.Addr // the guest's address
-	release func()     // frees the connection's slot in its interface's limit
+	release func()     // stops counting this connection against the guest interface's limit of open connections
 }
 
-// Close closes the connection and frees its slot in the interface's limit.
+// Close closes the connection, so that it no longer counts against the guest interface's limit.
 func (c *conn) Close() error {
 	c.release()
 	return c.TCPConn.Close()
 }
 
-// limitHops sets the IP TTL of all further packets on the connection, which limits how many routers they can cross. The
-// TTL is never raised again, because TCP might retransmit a token later, and the token must not travel further then.
+// limitHops sets the IP TTL of all further packets on the connection, which limits how many routers they can cross.
+// This keeps a session token from leaving the guest. The limit stays for later responses too, because TCP might still
+// retransmit the token.
 func (c *conn) limitHops(ttl int) error {
 	rc, err := c.SyscallConn()
 	if err != nil {
@@ -33,7 +34,7 @@ func (c *conn) limitHops(ttl int) error {
 	return control(rc, func(fd int) error { return unix.SetsockoptInt(fd, level, name, ttl) })
 }
 
-// control runs fn on a socket's descriptor.
+// withDescriptor runs fn on a socket's file descriptor.
 func control(rc syscall.RawConn, fn func(fd int) error) error {
 	var inner error
 	if err := rc.Control(func(fd uintptr) { inner = fn(int(fd)) }); err != nil {
@@ -42,12 +43,13 @@ func control(rc syscall.RawConn, fn func(fd int) error) error {
 	return inner
 }
 
-// hopLimiter is the part of a connection that the handler uses.
+// hopLimiter is a connection on which the HTTP handler can limit how many routers its packets cross.
 type hopLimiter interface{ limitHops(ttl int) error }
 
 // connKey is the context key of a request's connection.
 type connKey struct{}
 
+// connContext stores a connection in the context of its requests. It is the HTTP server's ConnContext.
 func connContext(ctx context.Context, c net.Conn) context.Context {
 	return context.WithValue(ctx, connKey{}, c)
 }

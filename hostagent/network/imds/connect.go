@@ -12,8 +12,9 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// connectCacheTime is how long the signer's certificate and its OCSP response are served from the cache. A guest reads
-// both immediately after the keys that they verify.
+// connectCacheTime is how long a connectCache is used. EC2 Instance Connect gives a guest temporary, signed SSH keys.
+// The guest reads the keys, and immediately afterwards the signer's certificate and the proof that it is not revoked
+// (an OCSP response). Only those two later reads use the cache.
 const connectCacheTime = 10 * time.Second
 
 // connectCache is the control plane's last reply about the SSH keys that Instance Connect sent to a guest.
@@ -23,8 +24,9 @@ type connectCache struct {
 	fetchedAt time.Time
 }
 
-// connectPath returns the part of a path below managed-ssh-keys. That directory is not listed. A guest's sshd knows the
-// path, and cloud-init reads every listed path, which would cause a control plane request at each boot.
+// connectPath returns the part of a path below meta-data/managed-ssh-keys, or false for any other path. That directory
+// is left out of its parent's listing, because cloud-init reads everything listed, which would cause a control plane
+// request at each boot. A guest's sshd knows the path anyway.
 func connectPath(path string) (name string, ok bool) {
 	_, rest, _ := strings.Cut(path, "/")
 	if rest == "meta-data/managed-ssh-keys" {
@@ -34,7 +36,7 @@ func connectPath(path string) (name string, ok bool) {
 }
 
 // getConnectKeys serves SSH keys and their signer's certificate, in the format that the guest package
-// ec2-instance-connect expects.
+// ec2-instance-connect expects. name is the path below managed-ssh-keys.
 func (v *vpcServer) getConnectKeys(w http.ResponseWriter, r *http.Request, c *caller, instance, name string) {
 	kind, name, _ := strings.Cut(name, "/")
 	got, err := v.connectKeys(r.Context(), c, instance, kind == "active-keys")
@@ -67,6 +69,7 @@ func (v *vpcServer) getConnectKeys(w http.ResponseWriter, r *http.Request, c *ca
 	send(w, r, plainText, []byte(body))
 }
 
+// keyListing returns the keys of m as a directory listing: sorted, one per line.
 func keyListing(m map[string]string) string { return strings.Join(slices.Sorted(maps.Keys(m)), "\n") }
 
 // connectKeys fetches a guest's keys from the control plane, one request at a time. Unless fresh is set, it may return

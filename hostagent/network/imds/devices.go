@@ -11,11 +11,11 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// These paths are Mica's extension, from which a guest learns the device names of its disks. On EC2, the disks report
-// their own names.
+// These metadata paths exist only in Mica. A guest uses them to learn the device names, such as /dev/sdf, under which
+// its disks were attached. On EC2, the disks report those names themselves.
 const (
-	devicesPath   = "mica/devices"
-	installerPath = "mica/device-names.sh"
+	devicesPath   = "mica/devices"         // serves deviceTable
+	installerPath = "mica/device-names.sh" // serves the script in installer
 )
 
 // installer is the script that sets up symbolic links with those device names in a guest. deploy/guests/debian-guest
@@ -26,15 +26,17 @@ var installer []byte
 
 //go:generate cp device-names.sh ../../../deploy/guests/debian-guest/
 
+// rootDevice returns the device name of the disk from which a guest boots. In this file, a Boot describes one run of a
+// guest.
 func rootDevice(b *agentpb.Boot) string {
 	return cmp.Or(b.GetMetadata().GetRootDevice(), b.GetRootDevice(), "/dev/xvda")
 }
 
 func isCD(d *agentpb.Disk) bool { return strings.HasPrefix(d.GetDevice(), "/dev/sr") }
 
-// addBlockDevices adds block-device-mapping/. Only the control plane knows which volumes the instance had when it
-// started, so it sends those entries in Metadata.Notices. An older control plane does not, and the volumes that were
-// not hot-plugged are then the best approximation.
+// addBlockDevices adds block-device-mapping/, which lists the volumes that the instance had when it started. The
+// control plane normally sends these entries ready-made, in Metadata.Notices. If an older control plane does not,
+// addBlockDevices lists the volumes that were not attached while the guest was running.
 func (t *tree) addBlockDevices(m *agentpb.Metadata) {
 	const at = "block-device-mapping/"
 	t.set(at+"ami", rootDevice(t.boot))
@@ -55,7 +57,7 @@ func (t *tree) addBlockDevices(m *agentpb.Metadata) {
 // namedDisk is a disk's serial number and its device name without /dev/.
 type namedDisk struct{ serial, name string }
 
-// linkName matches the names that are safe to hand to a guest's udev.
+// safeDeviceName matches the names that are safe to hand to udev, which creates the links in a guest's /dev.
 var linkName = lazy.Regexp(`^[a-z][a-z0-9]*$`)
 
 // namedDisks returns a guest's disks that have a device name, starting with the root disk.
@@ -66,7 +68,7 @@ func namedDisks(b *agentpb.Boot) (out []namedDisk) {
 		}
 	}
 
-	// The root device /dev/sda1 is a whole disk, and sda1 is its first partition.
+	// EC2's root device name /dev/sda1 means a whole disk, but in Linux sda1 is a partition. Name the disk sda.
 	add(b.GetRootVolume(), withoutNumber(rootDevice(b)))
 	for _, d := range b.GetDisks() {
 		if !isCD(d) {
@@ -74,7 +76,7 @@ func namedDisks(b *agentpb.Boot) (out []namedDisk) {
 		}
 	}
 
-	// Instance store disks.
+	// Instance store disks, which are temporary disks on the host.
 	for n, device := range b.GetStoreDevices() {
 		// A volume that was attached later under the same name takes precedence.
 		taken := slices.ContainsFunc(out, func(d namedDisk) bool { return "/dev/"+d.name == device || "/dev/"+alias(d.name) == device })
@@ -115,4 +117,5 @@ func alias(name string) string {
 	return ""
 }
 
+// withoutNumber removes the partition number from a device name: sda1 becomes sda.
 func withoutNumber(name string) string { return strings.TrimRight(name, "0123456789") }

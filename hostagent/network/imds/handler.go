@@ -12,19 +12,20 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Header names of IMDSv2, in net/http's spelling.
+// Header names of IMDSv2, the version of the protocol that uses session tokens. They are capitalized as net/http stores
+// them.
 const (
-	headerToken = "X-Aws-Ec2-Metadata-Token"
-	headerTTL   = "X-Aws-Ec2-Metadata-Token-Ttl-Seconds"
+	headerToken = "X-Aws-Ec2-Metadata-Token"             // carries the session token
+	headerTTL   = "X-Aws-Ec2-Metadata-Token-Ttl-Seconds" // the token's lifetime in seconds
 )
 
 // Header values that all responses share, to avoid allocations.
 var (
-	serverName = []string{"EC2ws"}
-	plainText  = []string{"text/plain"}
-	octets     = []string{"application/octet-stream"}
-	html       = []string{"text/html"}
-	noRanges   = []string{"none"}
+	serverName = []string{"EC2ws"}                    // Server, as on EC2
+	plainText  = []string{"text/plain"}               // Content-Type
+	octets     = []string{"application/octet-stream"} // Content-Type
+	html       = []string{"text/html"}                // Content-Type
+	noRanges   = []string{"none"}                     // Accept-Ranges
 )
 
 // ServeHTTP answers one request of a guest.
@@ -41,7 +42,7 @@ type statusRecorder struct {
 	status int
 }
 
-// WriteHeader sends the status.
+// WriteHeader records the status code and sends it.
 func (a *statusRecorder) WriteHeader(status int) {
 	a.status = status
 	a.ResponseWriter.WriteHeader(status)
@@ -62,7 +63,8 @@ func (v *vpcServer) serve(w http.ResponseWriter, r *http.Request) {
 		v.acceptStream(w, r, t.boot.GetInstanceId())
 	case r.Method == http.MethodPut && strings.HasPrefix(r.URL.Path, stacksignal.Path) && v.cfg.Put != nil:
 		v.relaySignal(w, r, t.boot.GetInstanceId())
-	// IPv6 access can be disabled while a connection is open.
+	// The instance's options forbid access. acquireConn has checked the IPv6 option, but it can change while a
+	// connection is open.
 	case t.boot.GetMetadata().GetHttpEndpoint() == "disabled", !allowsAddress(t.boot, callerIP(r)):
 		fail(w, http.StatusForbidden)
 	case r.Method == http.MethodPut:
@@ -74,8 +76,9 @@ func (v *vpcServer) serve(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// put issues an IMDSv2 session token. It first limits the response's IP TTL, so that the token is not routed beyond the
-// instance's hop limit, such as into a container. If that fails, it issues no token.
+// issueToken answers a PUT request with a session token. It first sets the response's IP TTL to the instance's hop
+// limit, so that the token cannot be routed further, such as into a container in the guest. If that fails, it issues no
+// token.
 func (v *vpcServer) put(w http.ResponseWriter, r *http.Request, c *caller, boot *agentpb.Boot) {
 	if hl, ok := r.Context().Value(connKey{}).(hopLimiter); ok {
 		if err := hl.limitHops(hopLimit(boot)); err != nil {
@@ -111,8 +114,8 @@ func (v *vpcServer) put(w http.ResponseWriter, r *http.Request, c *caller, boot 
 	v.reportStep(c, StepFirstToken)
 }
 
-// get answers GET and HEAD requests. A request with the token header counts as IMDSv2, so an invalid token is refused
-// even if tokens are optional.
+// get answers GET and HEAD requests. As on EC2, a request that has the token header needs a valid token, even if the
+// instance also allows requests without one.
 func (v *vpcServer) get(w http.ResponseWriter, r *http.Request, c *caller, t *tree) {
 	path := cleanPath(r.URL.Path)
 	if path == "latest/api/token" {
@@ -120,7 +123,7 @@ func (v *vpcServer) get(w http.ResponseWriter, r *http.Request, c *caller, t *tr
 		return
 	}
 
-	if path == installerPath { // it needs no token, because it is the same for every guest
+	if path == installerPath { // this script needs no token, because it is the same for every guest
 		send(w, r, plainText, installer)
 		return
 	}
@@ -176,7 +179,8 @@ func callerIP(r *http.Request) netip.Addr {
 	return ap.Addr().Unmap()
 }
 
-// hopLimit returns the instance's HttpPutResponseHopLimit, clamped to EC2's range of 1 to 64.
+// hopLimit returns the IP TTL for responses that carry a token. It is the instance's option HttpPutResponseHopLimit,
+// clamped to EC2's range of 1 to 64.
 func hopLimit(b *agentpb.Boot) int { return min(max(int(b.GetMetadata().GetHopLimit()), 1), 64) }
 
 // parseTTL parses the requested lifetime of a token, in seconds.
@@ -197,9 +201,10 @@ func cleanPath(p string) string {
 	return p
 }
 
+// isVersion reports whether s, the first element of a path, is an API version such as "latest".
 func isVersion(s string) bool { return slices.Contains(versions, s) }
 
-// send writes a response with status 200. A HEAD request gets only the headers.
+// send writes a response with status 200 and the Content-Type in kind. A HEAD request gets only the headers.
 func send(w http.ResponseWriter, r *http.Request, kind []string, body []byte) {
 	h := w.Header()
 	h["Content-Type"] = kind
@@ -209,6 +214,7 @@ func send(w http.ResponseWriter, r *http.Request, kind []string, body []byte) {
 	}
 }
 
+// notAllowed sends status 405, and lists the permitted methods in the Allow header.
 func notAllowed(w http.ResponseWriter, allow string) {
 	w.Header().Set("Allow", allow)
 	fail(w, http.StatusMethodNotAllowed)

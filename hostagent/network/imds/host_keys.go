@@ -15,16 +15,16 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// hostKeys signs instance identity documents if the control plane is too old to send signatures. It has a key for each
-// region.
+// hostKeys signs instance identity documents, with which a guest proves to others which instance it is. It is used only
+// if the control plane is too old to send signatures. It has a key for each region.
 type hostKeys struct {
-	dir string
+	dir string // holds the key files
 	now func() time.Time
 
 	mu sync.Mutex // held while a key is read or created
 }
 
-// regionName matches the region names that are safe to use in a file name.
+// safeRegionName matches the region names that are safe to use in a file name.
 var regionName = lazy.Regexp(`^[a-z0-9-]{1,64}$`)
 
 func (h *hostKeys) sign(d identitydoc.Document) (*agentpb.Identity, error) {
@@ -66,6 +66,7 @@ func (h *hostKeys) load(region string) (key, certificate []byte, err error) {
 	return keyBlock.Bytes, certificateBlock.Bytes, nil
 }
 
+// create generates a region's key and certificate, writes both to path as PEM, and returns the file's content.
 func (h *hostKeys) create(path, region string) ([]byte, error) {
 	key, certificate, err := identitydoc.NewKey(region, h.now())
 	if err != nil {

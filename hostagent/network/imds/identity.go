@@ -14,7 +14,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// signingWait is how long a request waits for the control plane to sign a new guest's identity document.
+// signingWait is how long a request waits for the control plane to sign a new guest's identity document, with which the
+// guest proves to others which instance it is.
 const signingWait = 5 * time.Second
 
 var errUnsigned = errors.New("the servers have not signed the instance identity document yet")
@@ -38,7 +39,8 @@ func document(b *agentpb.Boot) identitydoc.Document {
 	return d
 }
 
-// addIdentity adds the identity document and its signatures, below dynamic/instance-identity/.
+// addIdentity adds the identity document and its signatures, below dynamic/instance-identity/. The keys in own sign the
+// document only if the control plane has sent no identity at all.
 func (t *tree) addIdentity(own *hostKeys) {
 	const at = "dynamic/instance-identity/"
 	sent := t.boot.GetMetadata().GetIdentity()
@@ -53,7 +55,7 @@ func (t *tree) addIdentity(own *hostKeys) {
 		case sent == nil:
 			return own.sign(document(t.boot))
 		case len(sent.Signature) == 0:
-			return nil, errUnsigned // no verifier would accept the host's signature
+			return nil, errUnsigned // wait for the control plane's signature; verifiers would reject one by this host
 		}
 		return sent, nil
 	})
@@ -68,8 +70,9 @@ func (t *tree) addIdentity(own *hostKeys) {
 	serve("rsa2048", (*agentpb.Identity).GetPkcs7)
 }
 
-// readSigned is like tree.read, but waits up to signingWait for missing signatures. The control plane sends them
-// shortly after it assigns a new guest to the host.
+// readSigned returns the body and content type of a metadata path. If the path is a signature that the control plane
+// has not sent yet, it waits up to signingWait. That happens just after a guest, whose address is from, was placed on
+// this host.
 func (v *vpcServer) readSigned(ctx context.Context, from netip.Addr, t *tree, path string) (body []byte, kind []string, err error) {
 	body, kind, err = t.read(path)
 	if !errors.Is(err, errUnsigned) {
@@ -88,7 +91,7 @@ func (v *vpcServer) readSigned(ctx context.Context, from netip.Addr, t *tree, pa
 	return body, kind, err
 }
 
-// wrap64 encodes b as base64 in lines of 64 characters, as in PEM.
+// base64Lines encodes b as base64 in lines of 64 characters, as in PEM.
 func wrap64(b []byte) []byte {
 	s := base64.StdEncoding.EncodeToString(b)
 	var out bytes.Buffer

@@ -13,24 +13,26 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Address6 is where guests find the service over IPv6, if their instance has HttpProtocolIpv6 enabled.
+// Address6 is where guests find the metadata service over IPv6, if their instance's option HttpProtocolIpv6 is enabled.
 var Address6 = netip.MustParseAddrPort("[fd00:ec2::254]:80")
 
-// Serve6 is like Serve, for Address6.
+// Serve6 serves metadata at Address6 in a VPC, until listening fails or ctx ends.
 func (s *Server) Serve6(ctx context.Context, vpcID string) error {
 	v := s.vpc(vpcID)
 	return v.listen(ctx, Address6, v.hint6)
 }
 
-// allowsAddress reports whether a guest, which may be nil, can use the service from an address. IPv6 must be enabled in
-// its metadata options. Other IPv6 callers get no response at all, because cloud-init tries both addresses at once and
-// would take a 403 from either to mean that the service is disabled.
+// allowsAddress reports whether the guest b, which may be nil, can use the service from the source address from. IPv4
+// is always allowed, and IPv6 only if the guest's metadata options enable it. A refused caller should get no response
+// rather than a 403: cloud-init tries IPv4 and IPv6 at once, and takes a 403 from either to mean that the whole service
+// is disabled.
 func allowsAddress(b *agentpb.Boot, from netip.Addr) bool {
 	return !from.Is6() || b.GetMetadata().GetHttpProtocolIpv6() == "enabled"
 }
 
-// limitKey returns the address under which a caller's limits are counted. For an IPv6 address, that is its interface's
-// primary IPv4 address. Otherwise each of an interface's many addresses could hold maxConns file descriptors.
+// limitKey returns the address under which the requests and connections from a source address are counted. All IPv6
+// addresses of an interface count as its primary IPv4 address, so that a guest cannot multiply its limits by using many
+// of them.
 func limitKey(b *agentpb.Boot, vpcID string, from netip.Addr) netip.Addr {
 	if !from.Is6() {
 		return from
@@ -51,18 +53,19 @@ func hopOption(a netip.Addr) (level, name int) {
 	return unix.IPPROTO_IP, unix.IP_TTL
 }
 
-// maxProgramAddresses6 is how many IPv6 addresses fit in a BPF program of 4,096 instructions. Each takes nine
-// instructions.
+// maxProgramAddresses6 is how many IPv6 addresses program6 can compare. A BPF program has at most 4,096 instructions,
+// and each address takes nine.
 const maxProgramAddresses6 = 450
 
-// program6 returns the BPF program that selects a listening socket by a connection's IPv6 source address. It compares
-// each address as four 32-bit words.
+// program6 returns a BPF program, which the kernel runs for each new IPv6 connection to choose a listening socket. A
+// source address in limits gets the socket with its hop limit, and any other gets the default socket. Each address is
+// compared as four 32-bit words.
 func (g *listenerGroup) program6(limits map[netip.Addr]int) (prog []unix.SockFilter) {
-	const sourceOffset = 8
+	const sourceOffset = 8 // of the source address in the IPv6 header
 	addrs := slices.SortedFunc(maps.Keys(limits), netip.Addr.Compare)
 	for _, ip := range addrs[:min(len(addrs), maxProgramAddresses6)] {
 		b := ip.As16()
-		for word := 3; word >= 0; word-- { // a mismatch skips the remaining words and the return
+		for word := 3; word >= 0; word-- { // a mismatch jumps to the code for the next address
 			prog = append(prog,
 				unix.SockFilter{Code: unix.BPF_LD | unix.BPF_W | unix.BPF_ABS, K: netOffset + sourceOffset + 4*uint32(word)},
 				unix.SockFilter{Code: unix.BPF_JMP | unix.BPF_JEQ | unix.BPF_K, K: binary.BigEndian.Uint32(b[4*word:]), Jf: uint8(2*word + 1)})
@@ -72,7 +75,8 @@ func (g *listenerGroup) program6(limits map[netip.Addr]int) (prog []unix.SockFil
 	return append(prog, unix.SockFilter{Code: unix.BPF_RET | unix.BPF_K, K: uint32(g.index[defaultIPTTL])})
 }
 
-// addIPv6 adds an interface's IPv6 entries. cloud-init starts a DHCPv6 client only if "ipv6s" exists.
+// addIPv6 adds an interface's IPv6 entries to the directory at. A guest's cloud-init starts a DHCPv6 client only if
+// "ipv6s" exists.
 func (t *tree) addIPv6(at string, n *agentpb.InterfaceMeta) {
 	t.set(at+"ipv6s", strings.Join(n.GetIpv6Addresses(), "\n"))
 	t.set(at+"ipv6-prefix", strings.Join(n.GetIpv6Prefixes(), "\n"))

@@ -17,15 +17,17 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// defaultIPTTL is the IP TTL of responses to which no hop limit applies.
+// defaultIPTTL is the IP TTL of ordinary responses. An instance's hop limit is a lower TTL, which keeps its session
+// tokens from being routed out of the guest.
 const defaultIPTTL = 64
 
-// unackedTimeout is how long sent bytes may stay unacknowledged. Connections inherit it from the listening socket.
+// unackedTimeout is how long sent bytes may stay unacknowledged before the kernel closes the connection.
 const unackedTimeout = 20 * time.Second
 
-// synackLimits returns the hop limit of each address whose instance requires tokens. The limit already applies to the
-// SYN-ACK, so a more distant client, such as a container, cannot connect at all. Other instances must be able to
-// connect from any distance, because IMDSv1 has no hop limit and the request is not yet known during the TCP handshake.
+// synackLimits returns the IP TTL for the SYN-ACK (the server's reply in the TCP handshake), by guest address. It
+// covers a VPC's IPv4 or IPv6 addresses whose instances require session tokens. The TTL is the instance's hop limit, so
+// a more distant client, such as a container, cannot connect at all. Other instances are left out, because they also
+// allow requests without a token, from any distance.
 func synackLimits(boots []*agentpb.Boot, vpcID string, ipv6 bool) map[netip.Addr]int {
 	out := map[netip.Addr]int{}
 	for _, b := range boots {
@@ -49,10 +51,10 @@ func synackLimits(boots []*agentpb.Boot, vpcID string, ipv6 bool) map[netip.Addr
 // socket by the caller's address.
 type listenerGroup struct {
 	address   netip.AddrPort
-	serve     func(net.Listener)
-	listeners []*net.TCPListener // in the kernel's order; closing one socket would renumber the others
+	serve     func(net.Listener) // starts to accept connections from a new socket
+	listeners []*net.TCPListener // in the kernel's order; none is closed early, as that would renumber the others
 	index     map[int]int        // TTL -> index in listeners
-	limits    map[netip.Addr]int // the TTLs that the current program applies
+	limits    map[netip.Addr]int // the TTL by guest address, as in the current BPF program
 }
 
 func newListenerGroup(at netip.AddrPort, serve func(net.Listener)) *listenerGroup {
@@ -94,9 +96,10 @@ func (g *listenerGroup) ensureListener(ttl int) error {
 			return cmp.Or(
 				unix.SetsockoptInt(fd, unix.SOL_SOCKET, unix.SO_REUSEADDR, 1),
 				unix.SetsockoptInt(fd, unix.SOL_SOCKET, unix.SO_REUSEPORT, 1),
-				// The address may not be assigned to its network device yet, or may be removed and added again.
+				// Allow binding to the service's IP address even while no network device has that address.
 				unix.SetsockoptInt(fd, unix.IPPROTO_IP, unix.IP_FREEBIND, 1),
-				// Stop retransmitting a response that is dropped at its hop limit.
+				// Give up on a response whose TTL is too low to reach the client, instead of retransmitting it for
+				// minutes.
 				unix.SetsockoptInt(fd, unix.IPPROTO_TCP, unix.TCP_USER_TIMEOUT, int(unackedTimeout.Milliseconds())),
 				unix.SetsockoptInt(fd, level, name, ttl))
 		})
@@ -127,15 +130,15 @@ func (g *listenerGroup) attachProgram(limits map[netip.Addr]int) error {
 	})
 }
 
-// maxProgramAddresses is how many IPv4 addresses fit in a BPF program, at two of its 4,096 instructions each. SYN-ACKs
-// to further addresses are not limited, but their token responses still are.
+// maxProgramAddresses is how many IPv4 addresses fit in a BPF program, at two of its 4,096 instructions each. Any
+// further guests get SYN-ACKs with defaultIPTTL, but the responses that carry their tokens still have the hop limit.
 const maxProgramAddresses = 2000
 
 // netOffset is the kernel's SKF_NET_OFF. A BPF program adds it to an offset to read from the IP header.
 const netOffset = 0xfff00000
 
-// program returns a classic BPF program. It loads the packet's source address, compares it with each limited address,
-// and returns the index of the listener to use.
+// program returns a BPF program in the classic instruction set. It looks for the packet's source address in limits, and
+// returns the index of the listener with that address's TTL, or with defaultIPTTL.
 func (g *listenerGroup) program(limits map[netip.Addr]int) []unix.SockFilter {
 	if g.address.Addr().Is6() {
 		return g.program6(limits)

@@ -13,29 +13,31 @@ import (
 )
 
 const (
-	// roleCacheTime is how long a guest's credentials are served from the cache, so a new role in its instance profile
-	// takes effect within this time. The credentials are valid for hours, so guests keep working while the control
-	// plane is down.
+	// roleCacheTime is how long the credentials of a guest's IAM role are served before they are fetched again. A
+	// change of role therefore takes effect within this time. If fetching fails, the cached credentials are served
+	// until they expire, hours later.
 	roleCacheTime = 5 * time.Minute
 	// controlPlaneTimeout is how long the control plane may take to answer.
 	controlPlaneTimeout = 10 * time.Second
 
+	// credentialsPath is the metadata directory in which a guest finds its role's name and credentials.
 	credentialsPath = "meta-data/iam/security-credentials"
 )
 
-// roleCache holds the credentials of the IAM role in a guest's instance profile.
+// roleCache holds the credentials of a guest's IAM role.
 type roleCache struct {
 	mu          sync.Mutex
-	profile     *agentpb.InstanceProfile
+	profile     *agentpb.InstanceProfile // attaches the role to the instance; a different profile empties the cache
 	credentials *agentpb.RoleCredentials
 	fetchedAt   time.Time
 }
 
+// errNoRoles means that Config.Credentials is nil.
 var errNoRoles = errors.New("no source of role credentials is configured")
 
-// credentials returns the caller's role credentials. One request fetches them from the control plane, and concurrent
-// requests wait for it. The fetch continues if the client disconnects. Some clients time out after one second, and
-// their next attempt then finds the result.
+// credentials returns the role credentials of the guest that boot describes. One request fetches them from the control
+// plane, and concurrent requests wait for it. The fetch continues if the client disconnects, so that a client with a
+// one-second timeout finds the result on its next attempt.
 func (v *vpcServer) credentials(c *caller, boot *agentpb.Boot) (*agentpb.RoleCredentials, error) {
 	c.role.mu.Lock()
 	defer c.role.mu.Unlock()
@@ -75,7 +77,8 @@ func rolePath(path string) (name string, ok bool) {
 	return strings.CutPrefix(rest, credentialsPath+"/")
 }
 
-// getRole answers requests for a role's name and for its credentials.
+// getRole answers with the name of the guest's role if name is empty, and else with the credentials of the role called
+// name.
 func (v *vpcServer) getRole(w http.ResponseWriter, r *http.Request, c *caller, t *tree, name string) {
 	got, err := v.credentials(c, t.boot)
 	switch {
@@ -91,9 +94,10 @@ func (v *vpcServer) getRole(w http.ResponseWriter, r *http.Request, c *caller, t
 	}
 }
 
-// roleDocument returns the credentials in EC2's JSON format. If the role could not be assumed, it returns an error code
-// and a message, which clients display.
+// roleDocument returns the credentials in EC2's JSON format. If the role's trust policy does not let EC2 use the role,
+// c has no key, and the result is an error code and a message, which clients display.
 func roleDocument(c *agentpb.RoleCredentials, now time.Time) []byte {
+	// refused and granted are the two forms of the JSON document.
 	type refused struct{ Code, Message, LastUpdated string }
 	type granted struct{ Code, LastUpdated, Type, AccessKeyId, SecretAccessKey, Token, Expiration string } //nolint:revive // EC2's spelling
 	if c.GetAccessKey() == "" {
@@ -103,7 +107,8 @@ func roleDocument(c *agentpb.RoleCredentials, now time.Time) []byte {
 	return indented(granted{"Success", timestamp(c.GetIssuedUnix()), "AWS-HMAC", c.GetAccessKey(), c.GetSecret(), c.GetToken(), timestamp(c.GetEndsUnix())})
 }
 
-// profileDocument returns the body of iam/info.
+// profileDocument returns the body of iam/info, which identifies the instance profile that attaches a role to the
+// guest.
 func profileDocument(p *agentpb.InstanceProfile) []byte {
 	return indented(struct{ Code, LastUpdated, InstanceProfileArn, InstanceProfileId string }{"Success", timestamp(p.GetSinceUnix()), p.GetArn(), p.GetId()}) //nolint:revive // EC2's spelling
 }
@@ -113,4 +118,5 @@ func indented(v any) []byte {
 	return b
 }
 
+// timestamp formats Unix seconds as an RFC 3339 time in UTC.
 func timestamp(unix int64) string { return time.Unix(unix, 0).UTC().Format(time.RFC3339) }

@@ -14,16 +14,17 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Address is where guests find the service.
+// Address is where guests find the instance metadata service.
 var Address = netip.MustParseAddrPort("169.254.169.254:80")
 
-// The boot steps that are passed to Config.Step, each at most once per boot.
+// The steps in a guest's startup that are reported to Config.Step, each at most once per run of an instance.
 const (
-	StepFirstToken = "first-token"
-	StepUserData   = "user-data-fetched"
+	StepFirstToken = "first-token"       // the guest has obtained its first session token
+	StepUserData   = "user-data-fetched" // the guest has read its user data
 )
 
-// refreshEvery is how often a VPC's hop limits are reread even if Changed was not called.
+// refreshEvery is how often the guests' hop limits are reread even if Changed was not called. A hop limit is the IP TTL
+// that keeps an instance's session tokens from being routed out of the guest.
 const refreshEvery = 5 * time.Second
 
 // Guests looks up the boots on this host. A boot is one run of an instance, from start to stop. The results are
@@ -36,23 +37,27 @@ type Guests interface {
 	Boots(vpcID string) []*agentpb.Boot
 }
 
-// Config is what a Server needs from its agent.
+// Config is what a Server needs from the host agent that runs it.
 type Config struct {
 	Guests Guests
 	// InNamespace runs fn on a thread inside the VPC's network namespace. Sockets that fn creates stay in that
 	// namespace.
 	InNamespace func(vpcID string, fn func() error) error
-	// Dir stores the host's own token and signing keys, which are used if the control plane sends none.
+	// Dir stores this host's keys for session tokens and identity documents, which are used if the control plane sends
+	// none.
 	Dir string
-	// Step is called when a guest gets its first token and when it first fetches its user data. It may be nil.
+	// Step is called when a guest gets its first token and when it first fetches its user data. epoch numbers the
+	// instance's run. It may be nil.
 	Step func(instanceID string, epoch int64, step string, at time.Time)
-	// Credentials returns the credentials of the role in an instance's profile. It may be nil.
+	// Credentials returns temporary credentials for an instance's IAM role. It may be nil.
 	Credentials func(ctx context.Context, instanceID string) (*agentpb.RoleCredentials, error)
-	// ConnectKeys returns the SSH keys that Instance Connect sent to an instance. It may be nil.
+	// ConnectKeys returns the temporary SSH keys that users sent to an instance with EC2 Instance Connect. It may be
+	// nil.
 	ConnectKeys func(ctx context.Context, instanceID string) (*agentpb.ConnectKeysReply, error)
-	// Put relays a guest's signal for a CloudFormation wait condition handle to the API. It may be nil.
+	// RelayPut forwards a guest's PUT request to the cloud's API, and returns the response. A guest sends such a
+	// request to tell a waiting CloudFormation stack that it is ready. It may be nil.
 	Put func(ctx context.Context, vpcID string, from netip.Addr, path string, body []byte) (status int, response []byte, err error)
-	// Trust returns the API's CA certificates in PEM. It may be nil.
+	// CACertificates returns the certificates, in PEM, with which guests verify the cloud's API. It may be nil.
 	Trust func(ctx context.Context) ([]byte, error)
 	// Rate is the limit of requests per second for each interface, and also the burst size. 0 selects EC2's limit of
 	// 1024, and a negative value means no limit.
@@ -70,8 +75,8 @@ type Config struct {
 type Server struct {
 	cfg      Config
 	tokens   *tokenIssuer
-	hostKeys *hostKeys
-	streams  guestexec.Streams
+	hostKeys *hostKeys         // signs identity documents if the control plane does not
+	streams  guestexec.Streams // matches incoming connections with the OpenStream calls that wait for them
 
 	mu   sync.Mutex
 	vpcs map[string]*vpcServer // every VPC that is or was served, by ID
@@ -105,8 +110,8 @@ func New(cfg Config) (*Server, error) {
 	return &Server{cfg: cfg, tokens: t, hostKeys: &hostKeys{dir: cfg.Dir, now: cfg.Now}, vpcs: map[string]*vpcServer{}}, nil
 }
 
-// Serve listens in the VPC's namespace until listening fails or ctx ends. In the latter case it returns nil. Only one
-// Serve may run for a VPC at a time, and the next can start as soon as it has returned.
+// Serve serves metadata in a VPC's network namespace. It returns an error if listening fails, and nil when ctx ends.
+// Only one Serve may run for a VPC at a time.
 func (s *Server) Serve(ctx context.Context, vpcID string) error {
 	v := s.vpc(vpcID)
 	return v.listen(ctx, Address, v.hint)
@@ -122,7 +127,7 @@ func (v *vpcServer) listen(ctx context.Context, at netip.AddrPort, hint <-chan s
 	srv := &http.Server{
 		Handler:        v,
 		ConnContext:    connContext,
-		ReadTimeout:    10 * time.Second, // head and body
+		ReadTimeout:    10 * time.Second, // covers the request's headers and body
 		WriteTimeout:   10 * time.Second,
 		IdleTimeout:    30 * time.Second,
 		MaxHeaderBytes: 8 << 10,
@@ -139,8 +144,8 @@ func (v *vpcServer) listen(ctx context.Context, at netip.AddrPort, hint <-chan s
 		})
 	})
 
-	// Close all listeners and wait for their goroutines before returning. The kernel numbers the sockets that share an
-	// address, and the next Serve relies on that numbering starting at zero.
+	// Close all listeners and wait for their goroutines before returning. A listenerGroup selects sockets by their
+	// position among all sockets on the address, so the next Serve must not find any old ones.
 	defer func() {
 		cancel(nil)
 		_ = srv.Close()

@@ -9,12 +9,13 @@ import (
 	"github.com/micacloud/mica/internal/guest/stacksignal"
 )
 
-// signalTimeout limits the relay of one signal. It is longer than the time for which the control plane waits for a
-// leader election.
+// signalTimeout is how long relaySignal waits for the API. It is long enough for the control plane to elect a new
+// leader meanwhile.
 const signalTimeout = 20 * time.Second
 
-// relaySignal forwards a guest's PUT request for a CloudFormation wait condition handle to the API. The URL itself is
-// the credential and the response reveals no metadata, so the instance's metadata options do not apply.
+// relaySignal forwards to the cloud's API the PUT request with which a guest tells a waiting CloudFormation stack that
+// it is ready. The request's secret URL (a wait condition handle) authorizes it, and the response reveals no metadata.
+// It therefore needs no token, and works even if the instance's metadata access is disabled.
 func (v *vpcServer) relaySignal(w http.ResponseWriter, r *http.Request, instance string) {
 	// One extra byte lets the API reject an oversized body with its own message.
 	body, err := io.ReadAll(io.LimitReader(r.Body, stacksignal.MaxBody+1))

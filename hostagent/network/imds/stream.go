@@ -8,8 +8,9 @@ import (
 	"github.com/micacloud/mica/internal/guest/guestexec"
 )
 
-// OpenStream starts a script in a guest, and returns the connection that the script opens to this service. Session
-// Manager uses it, because a guest reaches this address regardless of routes and security groups.
+// OpenStream runs a script in an instance through its guest agent, and returns the connection that the script opens to
+// the metadata service. Session Manager's remote shells use this connection, because a guest reaches the metadata
+// service regardless of routes and security groups.
 func (s *Server) OpenStream(ctx context.Context, agent guestexec.Agent, instance, script string) (io.ReadWriteCloser, error) {
 	return s.streams.Open(ctx, agent, instance, script, Address, Address6)
 }

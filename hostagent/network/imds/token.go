@@ -20,23 +20,23 @@ import (
 // maxTTL is the longest lifetime of a token in seconds, as on EC2.
 const maxTTL = 21600
 
-// A token has 40 bytes, or 56 characters of URL-safe base64, as on EC2. It consists of a version, a nonce, an expiry
-// time, and a truncated HMAC over these and the instance ID. Tokens are not stored, so they survive agent restarts and
-// their number is unlimited.
+// The layout of a session token. It has 40 bytes, or 56 characters of URL-safe base64, as on EC2: a version, a random
+// nonce, an expiry time, and a truncated HMAC over these and the instance ID. Tokens are not stored, so they survive
+// agent restarts and their number is unlimited.
 const (
-	tokenVersion = 1
-	nonceEnd     = 8
-	expiryEnd    = nonceEnd + 8
-	tokenLen     = 40
+	tokenVersion = 1            // the value of the first byte
+	nonceEnd     = 8            // the offset at which the nonce ends and the expiry time begins
+	expiryEnd    = nonceEnd + 8 // the offset at which the expiry time ends and the HMAC begins
+	tokenLen     = 40           // in bytes
 )
 
-// tokenIssuer issues and verifies IMDSv2 session tokens.
+// tokenIssuer issues and verifies the session tokens that guests send with their metadata requests (IMDSv2).
 type tokenIssuer struct {
 	key []byte // the host's own key, used if the control plane sends no key for an instance
 	now func() time.Time
 }
 
-// openTokens reads the host's token key from dir, and creates the key if it does not exist.
+// openTokens returns a tokenIssuer with the host's key from dir. It creates the key if it does not exist.
 func openTokens(dir string, now func() time.Time) (*tokenIssuer, error) {
 	path := filepath.Join(dir, "imds.key")
 	key, err := os.ReadFile(path)
@@ -56,7 +56,7 @@ func openTokens(dir string, now func() time.Time) (*tokenIssuer, error) {
 	return &tokenIssuer{key, now}, nil
 }
 
-// issue returns a token for an instance that is valid for ttl seconds.
+// issue returns a token that is valid for ttl seconds, and only for the instance that boot describes.
 func (t *tokenIssuer) issue(boot *agentpb.Boot, ttl int) string {
 	key := boot.GetMetadata().GetIdentity().GetTokenKey()
 	if len(key) == 0 {
@@ -86,7 +86,8 @@ func (t *tokenIssuer) check(boot *agentpb.Boot, token string) (left int, ok bool
 		return len(key) > 0 && hmac.Equal(b[expiryEnd:], tokenMAC(key, b[:expiryEnd], boot.GetInstanceId()))
 	}
 
-	// The host's key stays valid, because the guest may hold a token from before its instance had a key.
+	// Accept the host's key too, because the token may have been issued before the control plane sent the instance's
+	// key.
 	if !signedWith(boot.GetMetadata().GetIdentity().GetTokenKey()) && !signedWith(t.key) {
 		return 0, false
 	}
@@ -98,6 +99,7 @@ func (t *tokenIssuer) check(boot *agentpb.Boot, token string) (left int, ok bool
 	return int((ms + 999) / 1000), true
 }
 
+// tokenMAC returns the truncated HMAC that ends a token. head is the token's version, nonce and expiry time.
 func tokenMAC(key, head []byte, instanceID string) []byte {
 	h := hmac.New(sha256.New, key)
 	h.Write(head)
@@ -105,7 +107,8 @@ func tokenMAC(key, head []byte, instanceID string) []byte {
 	return h.Sum(nil)[:tokenLen-expiryEnd]
 }
 
-// writeFile writes a secret atomically, so that a crash never leaves a partial file.
+// writeSecret writes a file that only its owner can read. It does so atomically, so that a crash never leaves a partial
+// file.
 func writeFile(path string, data []byte) error {
 	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
 		return err

@@ -21,19 +21,20 @@ var versions = []string{
 	"2021-03-23", "2021-07-15", "2022-09-24", "2024-04-11", "latest",
 }
 
+// versionList is the response to a request for the root path.
 var versionList = []byte(strings.Join(versions, "\n"))
 
-// tree is the metadata that one guest can read, with a response body for each path below a version. Directory listings
-// are computed from the leaves, so that every listed name exists. cloud-init discards all metadata if a listed name is
-// missing.
+// tree is the metadata that one guest can read. Directory listings are computed from the entries, so that every listed
+// name exists. That matters because cloud-init, the program that configures a guest at boot, discards all metadata if a
+// listed name is missing.
 type tree struct {
-	boot     *agentpb.Boot
-	bodies   map[string][]byte
-	lazy     map[string]func() ([]byte, error) // bodies that are computed on demand
+	boot     *agentpb.Boot                     // describes the guest in its current run
+	bodies   map[string][]byte                 // the response for each path, without the leading API version
+	lazy     map[string]func() ([]byte, error) // like bodies, for responses that are computed on demand
 	modified []string                          // the value of the Last-Modified header
 }
 
-// newTree builds a guest's metadata.
+// newTree builds a guest's metadata. The keys in own sign its identity document if the control plane has not.
 func newTree(boot *agentpb.Boot, own *hostKeys) *tree {
 	m := boot.GetMetadata()
 	at := time.Unix(0, m.GetPendingUnixNano())
@@ -54,7 +55,8 @@ func newTree(boot *agentpb.Boot, own *hostKeys) *tree {
 	return t
 }
 
-// read returns the body and content type for a path from cleanPath. The content type is nil if the path does not exist.
+// read returns the body and content type for a path that has no leading or trailing slash. The content type is nil if
+// the path does not exist.
 func (t *tree) read(path string) (body []byte, kind []string, err error) {
 	if path == "" {
 		return versionList, plainText, nil
@@ -84,7 +86,7 @@ func (t *tree) read(path string) (body []byte, kind []string, err error) {
 	return nil, nil, nil
 }
 
-// set adds a leaf below meta-data. It skips an empty value, because EC2 omits entries that do not apply.
+// set adds an entry below meta-data/. It skips an empty value, because EC2 omits entries that do not apply.
 func (t *tree) set(path, value string) {
 	if value != "" {
 		t.bodies["meta-data/"+path] = []byte(value)
@@ -139,7 +141,9 @@ func (t *tree) addInterfaces(m *agentpb.Metadata) {
 		t.set(at+"mac", mac)
 		t.set(at+"owner-id", cmp.Or(n.GetOwner(), m.GetAccount()))
 		if n.GetLocal() {
-			continue // a LAN interface: cloud-init configures it by DHCP, and would add routes for any VPC addresses listed here
+			// It is on a physical LAN and uses that LAN's DHCP; cloud-init would add routes for any VPC addresses
+			// listed here.
+			continue
 		}
 
 		t.set(at+"local-hostname", hostname)
@@ -162,8 +166,8 @@ func (t *tree) addInterfaces(m *agentpb.Metadata) {
 	}
 }
 
-// addAddresses adds an interface's IPv4 addresses, starting with the primary address. DHCP provides only that address,
-// and cloud-init configures the others from this list.
+// addAddresses adds an interface's IPv4 addresses to the directory at, starting with the primary address. DHCP provides
+// only the primary address, and cloud-init configures the others from this list.
 func (t *tree) addAddresses(at string, n *agentpb.InterfaceMeta) {
 	all := append([]*agentpb.AddressMeta{{PrivateIp: n.GetPrivateIp(), PublicIp: n.GetPublicIp()}}, n.GetSecondary()...)
 	var privates, publics []string
@@ -183,8 +187,8 @@ func (t *tree) addAddresses(at string, n *agentpb.InterfaceMeta) {
 	}
 }
 
-// addDefaults adds the entries that are the same for every instance. It then adds the control plane's extra entries
-// (notices), which can override them.
+// addDefaults adds the entries that are the same for every instance. It then adds the ready-made entries from the
+// control plane (Notices), which can replace those defaults.
 func (t *tree) addDefaults(m *agentpb.Metadata) {
 	t.set("events/maintenance/history", "[]")
 	t.set("events/maintenance/scheduled", "[]")
@@ -198,7 +202,8 @@ func (t *tree) addDefaults(m *agentpb.Metadata) {
 	}
 }
 
-// addProfile adds iam/info. The role's credentials are not in the tree: getRole serves them.
+// addProfile adds iam/info, if the instance has an IAM role. The role's credentials are not in the tree: getRole serves
+// them.
 func (t *tree) addProfile(m *agentpb.Metadata) {
 	if p := m.GetProfile(); p != nil {
 		t.bodies["meta-data/iam/info"] = profileDocument(p)
@@ -208,8 +213,8 @@ func (t *tree) addProfile(m *agentpb.Metadata) {
 // tagChars are the characters that a tag key may contain to appear in the metadata.
 const tagChars = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789+-=.,_:@"
 
-// addTags adds the instance's tags, if its metadata options allow that. It omits the keys that EC2 rejects when tags in
-// metadata are enabled.
+// addTags adds the instance's tags, if its metadata options allow that. It omits keys that are not valid in a metadata
+// path by EC2's rules.
 func (t *tree) addTags(m *agentpb.Metadata) {
 	if m.GetInstanceTags() != "enabled" {
 		return
@@ -221,13 +226,13 @@ func (t *tree) addTags(m *agentpb.Metadata) {
 	}
 }
 
-// addAliases adds unlisted paths that cloud-init derives from listed names, and which must therefore exist. cloud-init
-// treats any name of the form "N=name" as SSH key number N, even among the tags. It also treats a key pair whose name
-// ends in a slash as a directory.
+// addAliases adds paths that no listing shows, but that cloud-init requests and must find. When a listing has a name
+// "N=name", cloud-init takes it for SSH key number N and requests N/openssh-key, even among the tags. When an SSH key's
+// name ends in a slash, cloud-init requests that name as a directory.
 func (t *tree) addAliases(m *agentpb.Metadata) {
 	for k, v := range m.GetTags() {
 		head, _, ok := strings.Cut(k, "=")
-		n, err := strconv.Atoi(strings.ReplaceAll(head, "_", "")) // Python reads 1_0 as 10
+		n, err := strconv.Atoi(strings.ReplaceAll(head, "_", "")) // cloud-init is written in Python, which reads 1_0 as 10
 		if _, listed := t.bodies["meta-data/tags/instance/"+k]; ok && err == nil && listed {
 			t.bodies["meta-data/tags/instance/"+strconv.Itoa(n)+"/openssh-key"] = []byte(v)
 		}
@@ -251,8 +256,8 @@ func keyLine(m *agentpb.Metadata) string {
 	}, m.GetKeyName())
 }
 
-// addListings adds a listing for each directory, with one name per line. As on EC2, subdirectories end in a slash,
-// except directly below a version.
+// addListings adds a listing for each directory, with one name per line. As on EC2, the names of subdirectories end in
+// a slash, except in the top directory, such as /latest.
 func (t *tree) addListings() {
 	names := map[string]map[string]bool{}
 	add := func(dir, name string) {
@@ -261,7 +266,7 @@ func (t *tree) addListings() {
 		}
 		names[dir][name] = true
 	}
-	// leaf lists a path in its directory, and each of its parent directories in the next higher directory.
+	// leaf adds each element of a path to the listing of the directory above that element.
 	leaf := func(path string) {
 		for slash := ""; path != ""; slash = "/" {
 			dir, name := "", path

@@ -5,7 +5,8 @@ import (
 	"net/http"
 )
 
-// caCertPath is Mica's extension. EC2 needs no such path, because its API has a publicly trusted certificate.
+// caCertPath is the metadata path from which a guest gets the CA certificates of the cloud's API. EC2 has no such path,
+// because its API has a publicly trusted certificate.
 const caCertPath = "mica/ca.pem"
 
 // getCACert serves the CA certificates with which a guest verifies the API's certificate.

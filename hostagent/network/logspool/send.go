@@ -11,14 +11,15 @@ import (
 )
 
 const (
-	// batchAge is how long a batch collects lines.
+	// batchAge is how long a batch (a file of log lines) collects lines before it is sent.
 	batchAge     = time.Minute
-	pollInterval = 5 * time.Second
-	retryAfter   = 30 * time.Second
-	sendTimeout  = time.Minute
+	pollInterval = 5 * time.Second  // how often Run looks for batches to send
+	retryAfter   = 30 * time.Second // the pause after a failed delivery to a destination
+	sendTimeout  = time.Minute      // limits one delivery
 )
 
-// Send delivers a batch. The spool deletes the batch if Send returns nil, and otherwise sends it again later.
+// Send delivers a batch's lines. began is the batch's start time in Unix nanoseconds, which identifies it. The spool
+// deletes the batch if Send returns nil, and otherwise sends it again later.
 type Send func(ctx context.Context, to Destination, began int64, lines []byte) error
 
 // Run sends batches until ctx ends. Destinations take turns, so one that fails or is far behind does not stop the others.
@@ -33,7 +34,8 @@ func (s *Spool) Run(ctx context.Context, send Send) {
 	}
 }
 
-// due closes the batches that are old enough, and returns the next batch of each destination.
+// dueBatches stops adding lines to batches that have reached batchAge. It returns each destination's oldest batch,
+// unless that batch still accepts lines or is waiting for a retry.
 func (s *Spool) due() map[Destination]*batch {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -49,7 +51,7 @@ func (s *Spool) due() map[Destination]*batch {
 	return due
 }
 
-// send reads a batch's file and delivers the lines after its header.
+// send reads a batch's file and delivers all its lines but the first, which names the destination.
 func (s *Spool) send(ctx context.Context, send Send, to Destination, b *batch) error {
 	text, err := os.ReadFile(s.path(b))
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
@@ -67,7 +69,8 @@ func (s *Spool) send(ctx context.Context, send Send, to Destination, b *batch) e
 	return send(ctx, to, b.began, lines)
 }
 
-// finish deletes a batch that was delivered, or schedules a retry.
+// finish handles the result err of sending a batch: it deletes the batch after a success, and schedules a retry after a
+// failure.
 func (s *Spool) finish(to Destination, b *batch, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -1,7 +1,8 @@
-// Package logspool keeps log lines on a host's disk until a server has stored them in a bucket.
+// Package logspool keeps log lines on a host's disk until the control plane has stored them in an S3 bucket.
 //
-// Each batch is a file. Its name is the time at which it began, and its first line is its Destination in JSON. A batch
-// is closed before it is first sent and never changes afterwards, so a server can recognize a duplicate by that time.
+// Lines are sent in batches, and each batch is a file. The file's name is the batch's start time, and its first line is
+// its Destination in JSON. A batch never changes after it was first sent, so the control plane can recognize a
+// duplicate by its start time.
 package logspool
 
 import (
@@ -29,13 +30,15 @@ const (
 	batchOverhead = 16 << 10
 )
 
-// Destination has the fields of agentpb.LogBatch that identify a log.
+// Destination identifies the log to which lines belong. Source is a flow log's ID or a load balancer's ARN. Token was
+// issued by the control plane for this log. Address is the IP address of the load balancer node that wrote the lines.
 type Destination struct{ Source, Token, Address string }
 
+// batch describes one file of log lines.
 type batch struct {
-	began int64 // in Unix nanoseconds
-	size  int
-	open  bool // lines can be added
+	began int64 // the start time in Unix nanoseconds, which is also the file's name
+	size  int   // of the file, in bytes
+	open  bool  // lines can still be added
 }
 
 // queue has a destination's batches, oldest first. It is never empty.
@@ -49,16 +52,16 @@ type queue struct {
 type Spool struct {
 	dir   string
 	log   *slog.Logger
-	limit int
+	limit int // the most bytes that all batches may have together
 
 	mu     sync.Mutex
 	queues map[Destination]*queue
-	size   int   // of all queues
-	newest int64 // the start time of the newest batch, which keeps file names unique
+	size   int   // the bytes in all queues
+	newest int64 // the start time of the newest batch; the next must be later, so that file names are unique
 }
 
-// Open returns the spool in dir, with the batches that earlier agents left. Failures are only logged, because log
-// delivery must not stop an agent.
+// Open returns the spool in dir, including the batches that were left unsent before the agent restarted. Failures are
+// only logged, because log delivery must not stop the agent.
 func Open(dir string, log *slog.Logger) *Spool {
 	s := &Spool{dir: dir, log: log, limit: maxSpoolBytes, queues: map[Destination]*queue{}}
 	files, err := os.ReadDir(dir)
@@ -79,7 +82,7 @@ func Open(dir string, log *slog.Logger) *Spool {
 
 func (s *Spool) path(b *batch) string { return filepath.Join(s.dir, fmt.Sprintf("%019d", b.began)) }
 
-// loadBatch queues a batch file that an earlier agent wrote.
+// loadBatch queues a batch file that was written before the agent restarted.
 func (s *Spool) loadBatch(b *batch) error {
 	f, err := os.Open(s.path(b))
 	if err != nil {
@@ -109,7 +112,7 @@ func (s *Spool) addSize(q *queue, size int) {
 	s.size += size
 }
 
-// Add appends lines to a destination's batch. It does not wait for a server, or for the disk to sync.
+// Add appends lines to a destination's newest batch. It does not wait for delivery, or for the disk to sync.
 func (s *Spool) Add(to Destination, lines []string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -151,7 +154,7 @@ func (s *Spool) write(to Destination, text []byte) error {
 		return err
 	}
 	n, err := f.Write(text)
-	b.size, b.open = b.size+n, err == nil // nothing may follow a partial line
+	b.size, b.open = b.size+n, err == nil // a failed write may leave a partial line, so add nothing after it
 	s.addSize(s.queues[to], n)
 	return errors.Join(err, f.Close())
 }

@@ -9,32 +9,35 @@ import (
 
 // packet is an NTP message (RFC 5905, section 7.3) without extensions.
 type packet struct {
-	Mode                                    byte // leap indicator, version and mode: 2, 3 and 3 bits
-	Stratum                                 byte
-	Poll, Precision                         int8
-	RootDelay, RootDispersion               uint32 // in seconds, as fixed-point numbers with 16 fractional bits
-	ReferenceID                             [4]byte
+	Mode            byte // packs the leap indicator (2 bits), the version (3 bits) and the mode (3 bits)
+	Stratum         byte // the server's distance from a reference clock
+	Poll, Precision int8 // the polling interval and the clock's precision, as powers of two in seconds
+	// The delay and error relative to the reference clock; seconds with 16 fractional bits.
+	RootDelay, RootDispersion uint32
+	ReferenceID               [4]byte // names the server's time source
+	// When the clock was last set, the request was sent, the request arrived, and the reply was sent.
 	Reference, Originate, Receive, Transmit uint64 // in seconds since 1900, with 32 fractional bits
 }
 
 const (
-	packetLen  = 48
-	modeClient = 3
-	modeServer = 4
+	packetLen  = 48 // in bytes
+	modeClient = 3  // the mode of a request
+	modeServer = 4  // the mode of a reply
 
 	stratumLocal   = 10  // the conventional stratum of a clock with an unknown source
 	stratumUnknown = 0   // sent by a server that is not synchronized
-	precision      = -20 // as a power of two in seconds: about a microsecond
+	precision      = -20 // the clock precision that replies state: 2^-20 seconds, about a microsecond
 )
 
-// localClock is the conventional reference ID of a server that uses its local clock and cannot name an upstream server.
+// localClockID is the conventional ReferenceID of a server that uses its local clock and cannot name an upstream
+// server.
 var localClock = [4]byte{127, 127, 1, 1}
 
 // Leap indicators, which announce a leap second.
 const (
-	leapNone    = 0
-	leapInsert  = 1
-	leapDelete  = 2
+	leapNone    = 0 // no leap second is due
+	leapInsert  = 1 // the day's last minute has 61 seconds
+	leapDelete  = 2 // the day's last minute has 59 seconds
 	leapUnknown = 3 // the clock is not synchronized
 )
 
@@ -42,7 +45,7 @@ const (
 type Clock struct {
 	Synchronized bool
 	MaxError     time.Duration // the kernel's upper bound for the clock's error
-	leap         byte
+	leap         byte          // the leap indicator for replies, such as leapNone
 }
 
 // HostClock reads the clock's state from the kernel, where the host's NTP daemon maintains it.
@@ -55,7 +58,7 @@ func HostClock() (Clock, error) {
 	return clockOf(state, t.Status, time.Duration(t.Maxerror)*time.Microsecond), nil
 }
 
-// clockOf interprets the results of adjtimex(2).
+// clockOf builds a Clock from the return value, status flags and maximum error of the system call adjtimex.
 func clockOf(state int, status int32, maxError time.Duration) Clock {
 	c := Clock{Synchronized: state != unix.TIME_ERROR && status&unix.STA_UNSYNC == 0, MaxError: maxError}
 	switch {
@@ -69,8 +72,8 @@ func clockOf(state int, status int32, maxError time.Duration) Clock {
 	return c
 }
 
-// answer returns the reply to a request that arrived at the time received, without the transmit time. It returns false
-// if b is not a valid client request.
+// answer returns the reply to the request in b, which arrived at the time received. The reply's Transmit time is set
+// later, by bytes. It returns false if b is not a valid client request.
 func answer(b []byte, c Clock, received time.Time) (packet, bool) {
 	var req packet
 	if len(b) < packetLen {
@@ -100,7 +103,7 @@ func (p packet) bytes(sent time.Time) []byte {
 	p.Transmit = timestamp(sent)
 	b, err := binary.Append(make([]byte, 0, packetLen), binary.BigEndian, p)
 	if err != nil {
-		panic(err) // the type has a fixed size
+		panic(err) // cannot happen: encoding fails only for types without a fixed size
 	}
 	return b
 }

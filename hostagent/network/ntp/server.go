@@ -14,19 +14,19 @@ import (
 	"golang.org/x/time/rate"
 )
 
-// Address is where guests find the service.
+// Address is where guests find the time service.
 var Address = netip.MustParseAddrPort("169.254.169.123:123")
 
-// Address6 is where guests find the service over IPv6.
+// Address6 is where guests find the time service over IPv6.
 var Address6 = netip.MustParseAddrPort("[fd00:ec2::123]:123")
 
 const (
-	// maxRate is EC2's limit for link-local services, in packets per second for each network interface.
+	// maxRate is how many requests per second each source address may send. EC2 has the same limit for each interface.
 	maxRate    = 1024
-	maxBuckets = 10000 // the number of rate limiters at which all are discarded
+	maxBuckets = 10000 // when this many addresses have a rate limiter, all limiters are discarded to free memory
 )
 
-// Config is what a Server needs from its agent.
+// Config is what a Server needs from the host agent that runs it.
 type Config struct {
 	// InNamespace runs fn on a thread inside the VPC's network namespace. Sockets that fn creates stay in that
 	// namespace.
@@ -55,8 +55,8 @@ func New(cfg Config) *Server {
 	return &Server{cfg: cfg}
 }
 
-// Serve answers in the VPC's namespace until its socket fails or ctx ends. In the latter case it returns nil. It can be
-// called again as soon as it has returned.
+// Serve answers NTP requests in a VPC's network namespace. It returns an error if its socket fails, and nil when ctx
+// ends. It can be called again as soon as it has returned.
 func (s *Server) Serve(ctx context.Context, vpcID string) error { return s.serve(ctx, vpcID, Address) }
 
 // Serve6 is like Serve, for Address6.
@@ -136,8 +136,8 @@ func socketOptions(_, _ string, rc syscall.RawConn) error {
 	return err
 }
 
-// arrivalTime returns the kernel's timestamp from a packet's control messages. On a busy host, a packet arrives long
-// before it is read.
+// arrivalTime returns the time at which the kernel received a packet, from the control messages in oob. That is more
+// exact than the current time, because on a busy host a packet can wait long before it is read.
 func arrivalTime(oob []byte) time.Time {
 	messages, err := unix.ParseSocketControlMessage(oob)
 	if err != nil {

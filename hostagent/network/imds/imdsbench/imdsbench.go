@@ -1,5 +1,5 @@
 // Package imdsbench measures how many metadata requests per second a host answers. The baseline is a plain net/http
-// handler that uses the same network namespace, bridge, veth pair and clients.
+// handler that the same clients reach over the same virtual network.
 package imdsbench
 
 import (
@@ -25,12 +25,12 @@ import (
 
 const (
 	vpcID           = "vpc-0123456789abcdef0"
-	baselineAddress = "169.254.169.254:8080"
-	// guests is the number of source addresses. The rate limit stays on and applies to each address, so the benchmark
-	// needs many.
+	baselineAddress = "169.254.169.254:8080" // where the plain handler listens
+	// addressCount is the number of source addresses. The service limits the request rate of each address, so the
+	// benchmark needs many.
 	guests  = 64
-	clients = 16
-	rounds  = 4
+	clients = 16 // goroutines that send requests at the same time
+	rounds  = 4  // how often each of the two servers is measured
 )
 
 // Result has the requests per second of the metadata service (Ours) and of the plain handler (Baseline).
@@ -90,19 +90,21 @@ func Run(ctx context.Context, d time.Duration) (res Result, err error) {
 	return res, nil
 }
 
-// boots implements imds.Guests. All addresses belong to one instance, so they share a token, but each has its own rate
-// limit.
+// guestsByAddress tells the metadata service which guest has each address. All addresses belong to one instance, so
+// they share a session token, but each has its own rate limit.
 type boots map[netip.Addr]*agentpb.Boot
 
-// Boot returns the address's boot.
+// Boot returns the description of the guest that has an address.
 func (b boots) Boot(_ string, ip netip.Addr) *agentpb.Boot { return b[ip] }
 
-// Boots returns nil, so that the service applies no hop limit to new connections.
+// Boots lists no guests. The service then does not restrict the IP TTL during TCP handshakes.
 func (b boots) Boots(string) []*agentpb.Boot { return nil }
 
+// address returns the guest's source address number i.
 func address(i int) netip.Addr { return netip.AddrFrom4([4]byte{172, 31, 0, byte(16 + i)}) }
 
-// setUpNetwork creates a bridge in the VPC's namespace, and connects the guest's namespace to it with many addresses.
+// setUpNetwork creates a bridge in the network namespace vpc, and connects the namespace guest to it. It gives guest
+// all the source addresses, and returns the guest description for each.
 func setUpNetwork(vpc, guest *nstest.NS) (boots, error) {
 	err := errors.Join(
 		vpc.IP("link add br0 type bridge", "addr add 172.31.0.1/20 dev br0", "link set br0 up", "addr add 169.254.169.254/32 dev lo"),
@@ -199,7 +201,10 @@ func measure(ctx context.Context, guest *nstest.NS, addr, path, token string, d 
 	return float64(count.Load()) / time.Since(start).Seconds(), <-errs
 }
 
+// runClient is client number c. It sends request to addr again and again until the time end, and adds each correct
+// response to count.
 func runClient(ctx context.Context, guest *nstest.NS, c int, addr string, request []byte, end time.Time, count *atomic.Int64) error {
+	// kept is a persistent connection with its reader.
 	type kept struct {
 		net.Conn
 		r *bufio.Reader
