@@ -18,9 +18,9 @@ func (s *Store) CephSpace(ctx context.Context) (size, free int64, err error) {
 		Pools []struct {
 			Name  string
 			Stats struct {
-				Stored    int64
-				Available int64 `json:"max_avail"`
-				Quota     int64 `json:"quota_bytes"`
+				Stored    int64 // bytes of data in the pool
+				Available int64 `json:"max_avail"`   // bytes that still fit, ignoring the quota
+				Quota     int64 `json:"quota_bytes"` // 0 means no quota
 			}
 		}
 	}

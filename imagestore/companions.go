@@ -10,9 +10,11 @@ import (
 	"slices"
 )
 
-// Companions are the extensions of the files that must move with a volume: its guest's UEFI variables, TPM state and saved memory.
+// Companions are the extensions of the files that accompany a volume's disk when it moves to another host: its guest's
+// UEFI variables, TPM state and saved memory.
 var Companions = []string{variablesExtension, tpmExtension, memoryExtension}
 
+// companionPath returns the path of a volume's file with the extension, which must be one of Companions.
 func (s *Store) companionPath(volume, extension string) (string, error) {
 	if !slices.Contains(Companions, extension) {
 		return "", fmt.Errorf("a volume has no file %q", extension)
@@ -30,7 +32,8 @@ func (s *Store) OpenCompanion(volume, extension string) (*os.File, error) {
 	return os.Open(path)
 }
 
-// ReceiveCompanion durably replaces one of the Companions of a volume that is about to arrive. If in is nil, it removes the file.
+// ReceiveCompanion durably stores in as the volume's file with the extension, which must be one of Companions. Call it
+// before the volume's disk arrives from another host. If in is nil, it removes the file.
 func (s *Store) ReceiveCompanion(ctx context.Context, volume, extension string, in io.Reader) error {
 	path, err := s.companionPath(volume, extension)
 	if err != nil {

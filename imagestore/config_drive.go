@@ -13,10 +13,13 @@ import (
 // file system with cloud-init settings), and they have an empty partition for it. An import fills that partition with a
 // script that gets the instance's SSH key from the metadata service.
 
+// configDriveUserData is the script that gets the SSH key, as cloud-init user data.
+//
 //go:embed config_drive.yaml
 var configDriveUserData string
 
-// maxConfigDriveDisk limits the temporary raw copy of a disk. FreeBSD's image has 6 GiB.
+// maxConfigDriveDisk is the size in bytes of the largest disk whose config drive is filled, because filling needs a
+// temporary raw copy of the whole disk. FreeBSD's image has 6 GiB.
 const maxConfigDriveDisk = 32 << 30
 
 func (e gptEntry) isConfigDrive() bool { return e.typeGUID == freebsdSlice && e.name == "config-drive" }
@@ -72,14 +75,16 @@ func (d *Disk) fillConfigDrive(ctx context.Context, opt Options) error {
 	return nil
 }
 
-// noCloudVolume returns an ISO 9660 file system with the label cidata. The layout is that of ECMA-119, sections 8.4 and 9.
+// noCloudVolume returns the contents of the config drive: an ISO 9660 file system with the label cidata, by which
+// cloud-init finds it. The layout is that of ECMA-119, sections 8.4 and 9.
 func noCloudVolume() []byte {
 	const descriptor, terminator, littlePaths, bigPaths, root, metaData, userData, sectors = 16, 17, 18, 19, 20, 21, 22, 32
 	le, be := binary.LittleEndian, binary.BigEndian
 	both16 := func(n uint16) []byte { return be.AppendUint16(le.AppendUint16(nil, n), n) }
 	both32 := func(n int) []byte { return be.AppendUint32(le.AppendUint32(nil, uint32(n)), uint32(n)) }
 	const file, directory = 0, 2
-	record := func(name string, flags byte, sector, size int) []byte { // a name of odd length needs no padding
+	// A directory record; only names of even length would need padding.
+	record := func(name string, flags byte, sector, size int) []byte {
 		return slices.Concat([]byte{byte(33 + len(name)), 0}, both32(sector), both32(size),
 			[]byte{70, 1, 1, 0, 0, 0, 0, flags, 0, 0}, both16(1), []byte{byte(len(name))}, []byte(name))
 	}

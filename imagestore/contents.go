@@ -11,7 +11,7 @@ import (
 	"strings"
 )
 
-// probeSize is how many bytes at the start of a disk are inspected. All signatures below lie within it.
+// probeSize is how many bytes at the start of a disk are inspected. It covers the offsets of all diskSignatures.
 const probeSize = 256 << 10
 
 // diskSignatures identify a disk that a guest may be able to boot: it has boot code, a partition table, or a file
@@ -76,7 +76,7 @@ func describeContent(start []byte) string {
 	return fmt.Sprintf("looks like %s: %.80q", kind, text)
 }
 
-// readRawStart reads the beginning of a raw image.
+// readRawStart returns the first probeSize bytes of a raw image, or all of a shorter image.
 func readRawStart(r io.ReaderAt) ([]byte, error) {
 	b := make([]byte, probeSize)
 	n, err := r.ReadAt(b, 0)
@@ -94,7 +94,7 @@ func (s *Store) readQcow2Start(ctx context.Context, f *os.File) ([]byte, error) 
 	}
 	defer discard(out)
 
-	if err := f.Chmod(0o444); err != nil { // qemu-img may run as the user nobody
+	if err := f.Chmod(0o444); err != nil { // qemu-img may run as the user "nobody", who must be able to read the file
 		return nil, err
 	}
 	if os.Geteuid() == 0 {

@@ -13,12 +13,12 @@ import (
 // Driver stores the data of volumes, either in files or in Ceph. Every method can be repeated after a crash.
 // driver_test.go runs the same tests on both implementations.
 type Driver interface {
-	// Create creates a volume atomically. An existing volume is not changed.
+	// Create creates a volume atomically. If the volume already exists, it is not changed.
 	Create(ctx context.Context, v Spec) error
 	// Describe returns a volume's description, or ErrNotFound. It needs no passphrase, and works while a guest uses the
 	// volume.
 	Describe(ctx context.Context, v Spec) (VolumeInfo, error)
-	// Grow enlarges a volume to at least SizeGiB. No guest may be using the volume.
+	// Grow enlarges a volume to at least v.SizeGiB. No guest may be using the volume.
 	Grow(ctx context.Context, v Spec) error
 	// Delete removes a volume and the files that belong to it. A missing volume is not an error.
 	Delete(ctx context.Context, id string) error
@@ -30,14 +30,14 @@ type Spec struct {
 	SizeGiB  int
 	Image    string // digest of an image in the store
 	Snapshot string // ID of the snapshot to copy
-	URL      string // where qemu-img reads that snapshot, as a raw disk, during Create
+	URL      string // where qemu-img reads the snapshot's data, as a raw disk, during Create
 
 	Encrypted  bool
-	Passphrase string
+	Passphrase string // unlocks the volume if it is encrypted
 }
 
-// Driver returns the driver that stores a volume, or that would create it. Volumes created before the store used Ceph
-// remain files.
+// Driver returns the driver that stores a volume, or that would create it. Volumes created before the store began to
+// use Ceph remain files.
 func (s *Store) Driver(id string) Driver {
 	if c := s.ceph.Load(); c != nil && s.InCeph(id) {
 		return c
@@ -61,6 +61,7 @@ func (s *Store) InCeph(id string) bool {
 // Files returns the driver that stores volumes as qcow2 files.
 func (s *Store) Files() Driver { return fileDriver{s} }
 
+// fileDriver is the Driver that stores volumes as qcow2 files.
 type fileDriver struct{ s *Store }
 
 // Create implements Driver.
@@ -100,8 +101,8 @@ func (f fileDriver) Delete(_ context.Context, id string) error { return f.s.Dele
 // Location says where QEMU finds a volume.
 type Location struct {
 	Path string // absolute path of a qcow2 file, or POOL/IMAGE in Ceph
-	Ceph *Ceph  // nil for a file
-	Raw  bool   // raw rather than qcow2, so it cannot store QEMU's bitmaps of changed blocks
+	Ceph *Ceph  // how to connect to the Ceph cluster; nil for a file
+	Raw  bool   // the format is raw, which unlike qcow2 cannot store QEMU's bitmaps of changed blocks
 }
 
 // Format returns the volume's disk format.
@@ -123,8 +124,8 @@ func (l Location) Opts() string {
 	return opts + ",file.driver=rbd,file.pool=" + pool + ",file.image=" + image + ",file.user=" + l.Ceph.User + ",file.conf=" + escape(l.Ceph.Config)
 }
 
-// EncryptedOpts is Opts for an encrypted volume. It also returns the value of --object, which reads the passphrase that
-// PipePassphrase supplies.
+// EncryptedOpts returns the values of --object and --image-opts with which QEMU's tools open an encrypted volume. The
+// object reads the passphrase from file descriptor 3, where PipePassphrase supplies it.
 func (l Location) EncryptedOpts() (object, image string) {
 	return secretObject, l.Opts() + ",encrypt.key-secret=volume"
 }

@@ -10,8 +10,9 @@ import (
 	"strings"
 )
 
-// Encrypted creates and modifies encrypted volumes. It uses qcow2's built-in LUKS encryption, with a passphrase of 256
-// random bits. Only the volume's own data is encrypted; its backing image is not.
+// Encrypted creates and modifies encrypted volumes. It uses qcow2's built-in encryption in the format of LUKS (Linux's
+// disk encryption), with a passphrase of 256 random bits. Only the volume's own data is encrypted, not the shared image
+// from which it reads unchanged blocks.
 type Encrypted struct {
 	*Store
 	passphrase string
@@ -70,8 +71,9 @@ func (e *Encrypted) qemuImg(ctx context.Context, args ...string) error {
 	return fmt.Errorf("qemu-img %s: %w: %s", args[0], err, outputTail(string(out)))
 }
 
-// FormatLUKS runs create, which writes a LUKS header, and retries one spurious failure. QEMU first benchmarks the key
-// derivation, and fails if a fast processor finishes within one tick of the kernel's CPU accounting.
+// FormatLUKS runs create, which must make QEMU write a LUKS header, and tries up to 20 times if it fails for one
+// harmless reason: QEMU first times the key derivation, and gives up if a fast processor finishes before the kernel has
+// counted any CPU time.
 func FormatLUKS(create func() error) error {
 	for try := 1; ; try++ {
 		if err := create(); err == nil || try == 20 || !strings.Contains(err.Error(), "Unable to get accurate CPU usage") {
@@ -80,30 +82,34 @@ func FormatLUKS(create func() error) error {
 	}
 }
 
-// Create creates an encrypted overlay of an image, or an empty volume if imageDigest is empty. An existing volume is
-// not changed.
+// Create creates an encrypted volume that starts with the image's contents, or empty if imageDigest is empty. It
+// returns the volume's path. If the volume already exists, it is not changed.
 func (e *Encrypted) Create(ctx context.Context, id, imageDigest string, sizeGiB int) (string, error) {
 	return e.createEncrypted(ctx, id, imageDigest, sizeGiB, func(File) error { return nil })
 }
 
-// Fill is Store.CreateFilled for an encrypted volume.
+// Fill creates an encrypted volume by copying the whole raw disk at url, which qemu-img must be able to read.
 func (e *Encrypted) Fill(ctx context.Context, id, url string, sizeGiB int) error {
 	_, err := e.createEncrypted(ctx, id, "", sizeGiB, func(f File) error { return e.tools.Fill(ctx, f, url, sizeGiB) })
 	return err
 }
 
-// CreateBacked is Store.CreateBacked for an encrypted volume. Data is encrypted as it is copied into the volume's file.
+// CreateBacked creates an encrypted volume without copying any data. The volume reads the blocks that it lacks from its
+// source, the NBD (network block device) server at url. Data is encrypted when it is later copied into the volume's
+// file.
 func (e *Encrypted) CreateBacked(ctx context.Context, id, url string, sizeGiB int) error {
 	_, err := e.createEncrypted(ctx, id, "", sizeGiB, func(f File) error { return e.tools.Rebase(ctx, f, url, FormatRaw) })
 	return err
 }
 
-// ReattachSource is Store.ReattachSource for an encrypted volume.
+// ReattachSource writes the source's URL (see CreateBacked) back into the volume's header, if QEMU removed it there
+// before the copied data was durable.
 func (e *Encrypted) ReattachSource(ctx context.Context, id string) error {
 	return e.reattachSource(ctx, id, e.passphrase)
 }
 
-// Complete is Store.Complete for an encrypted volume.
+// Complete copies the remaining data from the volume's source (see CreateBacked), so that the volume no longer needs
+// it.
 func (e *Encrypted) Complete(ctx context.Context, id string) error {
 	return e.complete(ctx, id, e.passphrase)
 }
@@ -143,7 +149,8 @@ func (e *Encrypted) Grow(ctx context.Context, id string, sizeGiB int) error {
 	return e.tools.Resize(ctx, File{have.Path, e.passphrase}, sizeGiB)
 }
 
-// Receive is Store.Receive for an encrypted volume.
+// Receive stores an encrypted volume file that another host sends through in, and replaces any earlier copy. image is
+// the digest of the volume's backing image, or empty. move is a number that identifies this transfer.
 func (e *Encrypted) Receive(ctx context.Context, volume, image string, move int64, in io.Reader) error {
 	return e.receiveVolume(ctx, volume, image, move, in, e.passphrase)
 }

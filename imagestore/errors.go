@@ -19,20 +19,20 @@ var (
 	ErrNoSpace = errors.New("no space left")
 	// ErrTooSmall says that a volume would be smaller than its image.
 	ErrTooSmall = errors.New("the volume is smaller than its image")
-	// ErrConflict says that the volume already exists with a different backing image.
+	// ErrConflict says that the volume already exists, but was created from a different image.
 	ErrConflict = errors.New("the volume already exists with a different image")
 )
 
 // A RefusedError says why an image may not be imported.
 type RefusedError struct {
 	Rule   string // a short, stable name of the failed check, such as "backing file" or "truncated"
-	Reason string
+	Reason string // an explanation for the user
 }
 
 // Error implements error.
 func (e *RefusedError) Error() string { return "image refused (" + e.Rule + "): " + e.Reason }
 
-// refuse returns a RefusedError.
+// refuse returns a RefusedError for the named rule, with a formatted reason.
 func refuse(rule, format string, args ...any) error {
 	return &RefusedError{Rule: rule, Reason: fmt.Sprintf(format, args...)}
 }

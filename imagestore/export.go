@@ -18,7 +18,7 @@ var exportArgs = map[Format][]string{
 // Exported is the temporary file with an exported disk. It exists until Close.
 type Exported struct {
 	*os.File
-	Size int64
+	Size int64 // bytes
 }
 
 // Close removes the file.

@@ -11,14 +11,14 @@ import (
 )
 
 // Extensions of the files that hold a guest's UEFI variables and the state of its TPM (Trusted Platform Module). Both
-// files belong to the guest's root volume. The variables are a raw image of flash memory, which the guest writes and
-// the store does not parse.
+// files belong to the volume that the guest boots from. The variables are a raw image of flash memory, which the guest
+// writes and the store does not parse.
 const (
 	variablesExtension = ".vars"
 	tpmExtension       = ".tpm"
 )
 
-// Variables returns the path and size of a volume's file of UEFI variables, or ErrNotFound. The file is moved and
+// VariablesFile returns the path and size of a volume's file of UEFI variables, or ErrNotFound. The file is moved and
 // deleted with the volume.
 func (s *Store) Variables(volume string) (path string, size int64, err error) {
 	path, err = s.volumePath(volume)
@@ -36,8 +36,8 @@ func (s *Store) Variables(volume string) (path string, size int64, err error) {
 	return path, stat.Size(), nil
 }
 
-// CreateVariables creates the UEFI variables of an existing volume from a template file, and returns their path.
-// Existing variables are not changed.
+// CreateVariables creates the UEFI variables of an existing volume by copying the file at the path template, and
+// returns the path of the copy. Existing variables are not changed.
 func (s *Store) CreateVariables(ctx context.Context, volume, template string) (string, error) {
 	flash, err := os.ReadFile(template)
 	if err != nil {
@@ -46,7 +46,8 @@ func (s *Store) CreateVariables(ctx context.Context, volume, template string) (s
 	return s.AddVariables(ctx, volume, flash)
 }
 
-// AddVariables is like CreateVariables, but takes the content instead of a template's path.
+// AddVariables creates the UEFI variables of an existing volume with the content flash, and returns the path of their
+// file. Existing variables are not changed.
 func (s *Store) AddVariables(ctx context.Context, volume string, flash []byte) (string, error) {
 	path, err := s.volumePath(volume)
 	if err != nil {
@@ -81,14 +82,14 @@ func (s *Store) AddVariables(ctx context.Context, volume string, flash []byte) (
 	return path, err
 }
 
-// TPM returns the path of a volume's TPM state file. The caller writes the file, which is moved and deleted with the
-// volume.
+// TPMPath returns the path of a volume's TPM state file. The caller writes the file, which is moved and deleted with
+// the volume.
 func (s *Store) TPM(volume string) (string, error) {
 	path, err := s.volumePath(volume)
 	return sidecarPath(path, tpmExtension), err
 }
 
-// removeVolume removes a volume's other files first, and then its disk.
+// removeVolume removes the files that accompany a volume's disk, such as its UEFI variables, and then the disk.
 func (s *Store) removeVolume(id string) error {
 	path := s.volumeFile(id, extension)
 	if _, err := s.resolveDisk(id, path); errors.Is(err, ErrPoolOffline) {
@@ -102,8 +103,8 @@ func (s *Store) removeVolume(id string) error {
 	return errors.Join(s.deleteMoveLeftovers(id), s.removeDisk(id, path))
 }
 
-// sidecarPath returns the path of a file that belongs to a volume: the path of the volume's disk with another
-// extension.
+// sidecarPath returns the path of a file that accompanies a volume's disk. It is diskPath with its extension replaced
+// by newExtension.
 func sidecarPath(volume, of string) string { return strings.TrimSuffix(volume, extension) + of }
 
 // removeSidecar durably removes the file at sidecarPath. It skips the fsync if the file does not exist.

@@ -25,9 +25,11 @@ var foreignFormats = map[Format]foreignFormat{
 	FormatVDI:  {checkVDI, `"driver":"vdi"`},
 }
 
+// checkRaw accepts every file, because a raw disk has no header. Its virtual size is the size of the file.
 func checkRaw(_ io.ReaderAt, size int64) (uint64, error) { return uint64(size), nil }
 
-// checkForeign validates the header and the size of a disk before it is converted.
+// checkForeign validates the header of a disk in one of the foreignFormats. size is the length of the file, and
+// maxVirtual limits the size of the disk that a guest would see; both are in bytes.
 func checkForeign(f io.ReaderAt, size int64, format Format, maxVirtual int64) error {
 	virtual, err := foreignFormats[format].check(f, size)
 	switch {
@@ -41,7 +43,8 @@ func checkForeign(f io.ReaderAt, size int64, format Format, maxVirtual int64) er
 	return nil
 }
 
-// readHeader reads length bytes of a format's header.
+// readHeader reads length bytes at the offset at, and refuses a file that is too short. format is used only in error
+// messages.
 func readHeader(f io.ReaderAt, at uint64, length int, format Format) ([]byte, error) {
 	b := make([]byte, length)
 	if at > 1<<62 {
@@ -57,7 +60,7 @@ func readHeader(f io.ReaderAt, at uint64, length int, format Format) ([]byte, er
 	return nil, err
 }
 
-// checkInFile refuses a table that extends past the end of the file.
+// checkInFile refuses a table that extends past the end of a file of size bytes. what names the table in the error.
 func checkInFile(what string, offset, length uint64, size int64) error {
 	if offset > uint64(size) || length > uint64(size)-offset {
 		return refuse("truncated", "the %s (offset %d, %d bytes) lies outside the file of %d bytes: download or copy it again",
@@ -68,7 +71,7 @@ func checkInFile(what string, offset, length uint64, size int64) error {
 
 func powerOfTwo(n uint64) bool { return bits.OnesCount64(n) == 1 }
 
-// blockCount returns how many blocks a disk of the given size needs, rounded up.
+// blockCount returns how many blocks of block bytes a disk of virtual bytes needs, rounded up.
 func blockCount(virtual, block uint64) uint64 {
 	n := virtual / block
 	if virtual%block != 0 {

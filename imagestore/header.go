@@ -13,60 +13,60 @@ import (
 // A qcow2 file is divided into clusters. Two levels of tables, L1 and L2, map offsets of the virtual disk to clusters.
 // Reference counts (refcounts) record which clusters are in use.
 const (
-	qcow2Magic     = "QFI\xfb"
-	headerV2Length = 72
-	headerV3Length = 104
-	headerMax      = 4096 // largest accepted header, in bytes; QEMU writes 104 or 112
+	qcow2Magic     = "QFI\xfb" // the first bytes of every qcow2 file
+	headerV2Length = 72        // bytes in a header of version 2
+	headerV3Length = 104       // minimum bytes in a header of version 3
+	headerMax      = 4096      // largest accepted header, in bytes; QEMU writes 104 or 112
 
-	minClusterBits   = 9
-	maxClusterBits   = 21
-	maxL1Bytes       = 32 << 20
-	maxRefcountBytes = 8 << 20 // bytes of refcount table
+	minClusterBits   = 9        // log2 of the smallest cluster size, 512 bytes
+	maxClusterBits   = 21       // log2 of the largest cluster size, 2 MiB
+	maxL1Bytes       = 32 << 20 // size of the largest L1 table
+	maxRefcountBytes = 8 << 20  // size of the largest refcount table
 
 	// Incompatible feature bits. A reader must not open a file that has a bit it does not know.
-	incompatDirty       = 1 << 0
-	incompatCorrupt     = 1 << 1
-	incompatDataFile    = 1 << 2
-	incompatCompression = 1 << 3
-	incompatExtendedL2  = 1 << 4
+	incompatDirty       = 1 << 0 // the file was not closed properly, so refcounts may be wrong
+	incompatCorrupt     = 1 << 1 // QEMU has found damage in the file
+	incompatDataFile    = 1 << 2 // the data is in a separate file
+	incompatCompression = 1 << 3 // compressed clusters use another method than zlib
+	incompatExtendedL2  = 1 << 4 // L2 entries have 16 bytes, and divide clusters into subclusters
 	incompatKnown       = incompatDirty | incompatCorrupt | incompatDataFile | incompatCompression | incompatExtendedL2
 
-	autoclearRawData = 1 << 1 // feature bit: the external data file is a valid raw image
+	autoclearRawData = 1 << 1 // bit in header.autoclear: the external data file is a valid raw image
 
-	// Types of header extensions.
-	extEnd           = 0x00000000
-	extBackingFormat = 0xe2792aca
-	extFeatureNames  = 0x6803f857
-	extBitmaps       = 0x23852875
-	extEncryption    = 0x0537be77
-	extDataFile      = 0x44415441
+	// Types of header extensions, the optional records that follow the header.
+	extEnd           = 0x00000000 // ends the list
+	extBackingFormat = 0xe2792aca // names the format of the backing file
+	extFeatureNames  = 0x6803f857 // names the feature bits, for error messages
+	extBitmaps       = 0x23852875 // locates bitmaps of changed blocks
+	extEncryption    = 0x0537be77 // locates the encryption header
+	extDataFile      = 0x44415441 // names an external data file
 )
 
 // header holds the fields of a qcow2 header that determine whether and how a file can be used.
 type header struct {
 	version          uint32
-	backingFile      string
-	backingFormat    string
-	clusterBits      uint32 // log2 of the cluster size
-	size             uint64 // virtual size in bytes
-	cryptMethod      uint32 // 0 if the file is not encrypted
-	l1Size           uint32 // entries
-	l1Offset         uint64
-	refcountOffset   uint64
-	refcountClusters uint32 // size of the refcount table, in clusters
-	snapshots        uint32 // number of internal snapshots
-	incompatible     uint64 // incompatible feature bits
-	autoclear        uint64 // feature bits that a writer clears if it does not know them
-	refcountOrder    uint32 // log2 of a refcount's width in bits
-	length           uint32 // of the header in bytes, without extensions
-	compressionType  byte
-	extensions       []uint32 // types, in the file's order
+	backingFile      string   // the file from which unwritten clusters are read, or empty
+	backingFormat    string   // the format of backingFile, such as "qcow2"
+	clusterBits      uint32   // log2 of the cluster size
+	size             uint64   // virtual size in bytes
+	cryptMethod      uint32   // 0 if the file is not encrypted
+	l1Size           uint32   // number of entries in the L1 table
+	l1Offset         uint64   // position of the L1 table in the file, in bytes
+	refcountOffset   uint64   // position of the refcount table in the file, in bytes
+	refcountClusters uint32   // size of the refcount table, in clusters
+	snapshots        uint32   // number of snapshots stored inside the file
+	incompatible     uint64   // features that a reader must know; see incompatKnown
+	autoclear        uint64   // feature bits that a writer clears if it does not know them
+	refcountOrder    uint32   // log2 of a refcount's width in bits
+	length           uint32   // of the header in bytes, without extensions
+	compressionType  byte     // 0 for zlib, 1 for zstd
+	extensions       []uint32 // types of the header extensions, in the file's order
 }
 
 func (h *header) clusterSize() int64 { return 1 << h.clusterBits }
 
-// l1Needed is the number of L1 entries that the virtual size needs. An L2 table is
-// one cluster of 8-byte entries, or of 16-byte ones with extended L2.
+// l1Needed returns the number of L1 entries for a virtual disk of size bytes. Each L1 entry points to an L2 table,
+// which is one cluster of 8-byte entries, or of 16-byte entries if extended is true.
 func l1Needed(size uint64, clusterBits uint32, extended bool) uint64 {
 	perL2 := clusterBits - 3
 	if extended {
@@ -134,11 +134,12 @@ func parseHeader(r io.ReaderAt) (*header, error) {
 
 	end := h.clusterSize()
 	if backingOffset != 0 {
-		end = int64(backingOffset) // the name follows the extensions; readBacking bounded it
+		end = int64(backingOffset) // the backing file's name follows the extensions, within the first cluster
 	}
 	return h, h.parseExtensions(r, end)
 }
 
+// parseV3 reads the fields that version 3 adds, from b, the start of the file.
 func (h *header) parseV3(b []byte) error {
 	if len(b) < headerV3Length {
 		return refuse("truncated", "the file ends inside the qcow2 header (%d bytes)", len(b))
@@ -159,7 +160,7 @@ func (h *header) parseV3(b []byte) error {
 	return nil
 }
 
-// readBacking returns the name of the backing file. The format requires the name to be in the first cluster and at most
+// readBackingName returns the name of the backing file. The format requires the name to be in the first cluster and at most
 // 1023 bytes long.
 func readBacking(r io.ReaderAt, offset uint64, length uint32, cluster int64) (string, error) {
 	if offset < headerV2Length || offset > uint64(cluster) || length == 0 || length > 1023 || int64(offset)+int64(length) > cluster {
@@ -172,6 +173,7 @@ func readBacking(r io.ReaderAt, offset uint64, length uint32, cluster int64) (st
 	return string(name), nil
 }
 
+// parseExtensions reads the extensions that lie between the header and the offset end.
 func (h *header) parseExtensions(r io.ReaderAt, end int64) error {
 	for at := int64(h.length); at+8 <= end; {
 		var head [8]byte
@@ -206,8 +208,8 @@ func (h *header) parseExtensions(r io.ReaderAt, end int64) error {
 
 // limits holds the bounds against which an imported header is checked.
 type limits struct {
-	fileSize   int64 // actual size of the file
-	maxVirtual int64
+	fileSize   int64 // actual size of the file, in bytes
+	maxVirtual int64 // largest accepted size of the virtual disk, in bytes
 }
 
 // checkImport returns an error if an imported image must not be used. It accepts only known features, so a feature that
@@ -222,8 +224,7 @@ func (h *header) checkImport(lim limits) error {
 	return nil
 }
 
-// checkReferences refuses everything that makes QEMU open another file, or that
-// needs a secret.
+// checkReferences refuses an image that would make QEMU open another file, and an encrypted image.
 func (h *header) checkReferences(limits) error {
 	switch {
 	case h.backingFile != "":
@@ -238,6 +239,7 @@ func (h *header) checkReferences(limits) error {
 	return nil
 }
 
+// checkFeatures refuses unsupported features, and an image that is marked as corrupt or not closed properly.
 func (h *header) checkFeatures(limits) error {
 	switch {
 	case h.incompatible&^incompatKnown != 0:
@@ -306,6 +308,8 @@ func (h *header) checkTables(lim limits) error {
 	return nil
 }
 
+// checkTable requires a table to start at a cluster boundary after the header, and to end inside the file. what names
+// the table in the error.
 func (h *header) checkTable(what string, offset, length uint64, fileSize int64) error {
 	cluster := uint64(h.clusterSize())
 	switch {
@@ -317,9 +321,9 @@ func (h *header) checkTable(what string, offset, length uint64, fileSize int64) 
 	return nil
 }
 
-// marshal builds the first clusters of an empty qcow2 version 3 file with the
-// header's backing file and size: header, refcount table, refcount block, L1 table.
-// The L1 table is zero, so everything reads from the backing file.
+// marshal builds an empty qcow2 version 3 file with h's backing file and virtual size. The file consists of the header,
+// the refcount table, one block of refcounts and the L1 table. The L1 table is all zeros, so every read goes to the
+// backing file.
 func (h *header) marshal() ([]byte, error) {
 	cluster := h.clusterSize()
 	l1Entries := l1Needed(h.size, h.clusterBits, false)
@@ -366,7 +370,7 @@ func (h *header) l1Clusters() int64 {
 	return max(1, int64(ceilShift(l1Needed(h.size, h.clusterBits, false)*8, h.clusterBits)))
 }
 
-// emptyFileSize returns the size of the file that marshal builds, before anything is written to the disk.
+// emptyFileSize returns the size in bytes of the file that marshal builds, which holds no guest data yet.
 func (h *header) emptyFileSize() int64 { return (3 + h.l1Clusters()) * int64(h.clusterSize()) }
 
 // backingFormatExtension encodes the header extension that names the backing file's format, followed by the end marker.

@@ -17,10 +17,10 @@ import (
 type Info struct {
 	Digest      string     // SHA-256 of the stored file in lower-case hexadecimal; the image's name
 	Source      string     // SHA-256 of the imported bytes, before unpacking or conversion; set only by Import
-	Path        string     // absolute; a qcow2 without a backing file
+	Path        string     // absolute path of the qcow2 file, which depends on no other file
 	VirtualSize int64      // size in bytes of the disk that a guest sees
 	FileSize    int64      // size in bytes of the file
-	Appliance   *Appliance // the settings in an OVA's descriptor; set only by Import
+	Appliance   *Appliance // machine settings from an OVA (an archive of a whole VM); set only by Import
 	BootMode    string     // BootBIOS, BootUEFI or BootEither; set only by Import, for an ISO or a bootable image
 	ISO         bool       // the image is a CD or DVD rather than a disk; set only by Import
 }
@@ -77,7 +77,8 @@ func (s *Store) List() ([]Info, error) {
 	return all, nil
 }
 
-// Delete removes an image. It returns ErrInUse while volumes refer to the image. A missing image is not an error.
+// Delete removes an image. It returns ErrInUse while volumes still read from the image. A missing image is not an
+// error.
 func (s *Store) Delete(digest string) error {
 	if !validDigest(digest) {
 		return fmt.Errorf("image %q: %w (a digest is 64 hexadecimal digits)", digest, ErrNotFound)

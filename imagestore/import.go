@@ -18,8 +18,8 @@ import (
 
 // The default limits of an import.
 const (
-	DefaultMaxFile    = 256 << 30 // bytes
-	DefaultMaxVirtual = 16 << 40  // bytes, the largest volume that EC2 has
+	DefaultMaxFile    = 256 << 30 // bytes of the imported file
+	DefaultMaxVirtual = 16 << 40  // bytes of the virtual disk; AWS's largest volume of most types
 )
 
 // Options holds the requirements and limits of an import.
@@ -28,13 +28,14 @@ type Options struct {
 	Format     Format // required disk format; "" accepts any of Formats
 	MaxFile    int64  // limit in bytes for the source, and for its unpacked content; 0 means DefaultMaxFile
 	MaxVirtual int64  // limit in bytes for the virtual disk; 0 means DefaultMaxVirtual
-	Size       int64  // expected size of the source, if known; the import fails at once if less space is free
+	Size       int64  // expected bytes of the source, or 0; the import fails at once if less space is free
 	Bootable   bool   // refuse a disk that has no partition table, boot code or file system
-	AllDisks   bool   // accept an OVA with several disks; without it, an OVA must have one disk file
+	AllDisks   bool   // accept an OVA (an archive of a whole VM) with several disk files
 	AllowBlank bool   // with Bootable, still accept a disk of zeros; for simulated guests
 }
 
-// ImportFile imports the image in a file, or the machine in a folder with an OVF descriptor.
+// ImportFile imports the image in a file. path can also be a folder with a VM's disks and its OVF descriptor (the VM's
+// settings in XML).
 func (s *Store) ImportFile(ctx context.Context, path string, opt Options) (Info, error) {
 	src, size, err := OpenSource(path)
 	if err != nil {
@@ -63,7 +64,7 @@ func (s *Store) Import(ctx context.Context, src io.Reader, opt Options) (Info, e
 	return disk.saveAsImage()
 }
 
-// Examine validates and converts a disk as Import does, but does not add it to the store. The disk's temporary file
+// PrepareDisk validates and converts a disk as Import does, but does not add it to the store. The disk's temporary file
 // exists until Close.
 func (s *Store) Examine(ctx context.Context, src io.Reader, opt Options) (*Disk, error) {
 	want := strings.ToLower(opt.SHA256)
@@ -129,14 +130,14 @@ func (s *Store) Examine(ctx context.Context, src io.Reader, opt Options) (*Disk,
 // Disk is a validated disk in a temporary qcow2 file. Its Digest is the digest of that file.
 type Disk struct {
 	Info
-	Data     []*Disk // the other disks of an OVA; Close closes them too
+	Data     []*Disk // the data disks that came with this boot disk in an OVA
 	store    *Store
 	file     *tempFile
 	start    []byte // the first bytes of the virtual disk; set only with Options.Bootable
 	existing *Info  // the stored image with the same digest, or nil
 }
 
-// Close removes the disk's file, unless it has become an image.
+// Close removes the temporary files of the disk and its data disks. Files that have become images are kept.
 func (d *Disk) Close() {
 	d.file.discard()
 	for _, other := range d.Data {
@@ -187,8 +188,8 @@ func (s *Store) freeBytes() (int64, error) {
 	return int64(fs.Bavail) * fs.Bsize, nil
 }
 
-// validateDisk validates a disk, and converts it to qcow2 if necessary. The result holds either the given file or a
-// converted copy; the caller must discard both.
+// validateDisk validates a disk, and converts it to qcow2 if necessary. The result uses either the given file or a
+// converted copy. The caller must close the result, and also discard the given file.
 func (s *Store) validateDisk(ctx context.Context, disk *tempFile, opt Options) (*Disk, error) {
 	if disk.size == 0 {
 		return nil, refuse("size", "the file is empty")
@@ -279,7 +280,7 @@ func (s *Store) validateQcow2(ctx context.Context, disk *tempFile, opt Options) 
 	return out, nil
 }
 
-// discard closes and removes a temporary file. A file that commit has given its final name is not affected.
+// discard closes and removes a temporary file. If the file has been renamed to its final name, it is only closed.
 func discard(f *os.File) {
 	f.Close()
 	os.Remove(f.Name())
@@ -289,7 +290,7 @@ func discard(f *os.File) {
 type tempFile struct {
 	*os.File
 	size   int64
-	digest string // sha256
+	digest string // SHA-256 of the content, in hexadecimal
 }
 
 func (r *tempFile) discard() {
@@ -301,11 +302,12 @@ func (r *tempFile) discard() {
 // errTruncated says that a source ended unexpectedly.
 var errTruncated = errors.New("the data is truncated")
 
-// spaceCheckBytes is how many bytes a copy writes between checks of the free space, and how much space each check
-// requires. Guests write to the same file system, and are paused when it is full.
+// spaceCheckBytes is how many bytes a copy writes between checks of the free space, and how much free space each check
+// requires. A copy must not fill the file system, because guests write to it too, and are paused when it is full.
 const spaceCheckBytes = 256 << 20
 
-// copyToTemp copies src to a temporary file, and leaves holes for blocks of zeros. The caller must discard the file.
+// copyToTemp copies src to a temporary file, and leaves holes for blocks of zeros. It refuses more than limit bytes.
+// The caller must discard the file.
 func (s *Store) copyToTemp(ctx context.Context, src io.Reader, limit int64) (_ *tempFile, err error) {
 	f, err := os.CreateTemp(s.imageDir(), s.tempNamePrefix)
 	if err != nil {

@@ -11,15 +11,15 @@ import (
 	"github.com/klauspost/compress/s2"
 )
 
-// memoryExtension is the extension of the file that holds a guest's saved memory, next to its root volume. The first
-// line of the file is Memory.Name. The rest is an S2 stream, used only for its checksums, and is encrypted with age if
-// the volume is encrypted. Compression is off, because QEMU already omits empty pages and a launch would have to wait
-// for decompression.
+// memoryExtension is the extension of the file that holds a guest's saved memory, next to the volume that it boots
+// from. The first line of the file is Memory.Name. The rest is in the S2 compression format, and is encrypted with the
+// age library if the volume is encrypted. S2 is used only for its checksums: compression is off, because QEMU already
+// omits empty pages and a starting guest would have to wait for decompression.
 const memoryExtension = ".memory"
 
 // Memory identifies a guest's saved memory. The memory is valid only until something writes to the guest's disks.
 type Memory struct {
-	Volume     string // ID of the guest's root volume
+	Volume     string // ID of the volume that the guest boots from
 	Name       string // distinguishes this memory from memory saved at another time
 	Passphrase string // the volume's passphrase; empty if the volume is not encrypted
 }
@@ -45,6 +45,8 @@ func (s *Store) SaveMemory(m Memory, write func(io.Writer) error) error {
 	return commit(tmp, sidecarPath(path, memoryExtension), 0o600)
 }
 
+// write writes the contents of the memory file to to: m.Name, and then the output of write, with checksums and
+// encrypted if m has a passphrase.
 func (m Memory) write(to io.Writer, write func(io.Writer) error) error {
 	if _, err := io.WriteString(to, m.Name+"\n"); err != nil {
 		return err
@@ -131,9 +133,9 @@ func (s *Store) ForgetMemory(volume string) error {
 	return removeSidecar(path, memoryExtension)
 }
 
-// Clone creates the volume id as a copy of the volume from, including its saved memory. No guest may be using the
-// source. An existing volume is not changed. The memory is linked last, so that it never exists without its matching
-// disk.
+// Clone creates the volume id as a copy of the volume from, including its saved memory. No guest may be using from. If
+// id already exists, it is not changed. The memory file is hard-linked last, so that it never exists without its
+// matching disk.
 func (s *Store) Clone(from, id string) error {
 	source, err := s.readVolume(from)
 	if err != nil {
@@ -158,7 +160,7 @@ func (s *Store) Clone(from, id string) error {
 		return err
 	}
 	defer discard(d.File)
-	// Uses copy_file_range, with which XFS and Btrfs share the blocks instead of copying them.
+	// io.Copy uses copy_file_range, with which XFS and Btrfs share the blocks instead of copying them.
 	if _, err := io.Copy(d.File, in); err != nil {
 		return wrapNoSpace(d.dir, err)
 	}

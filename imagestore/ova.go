@@ -22,7 +22,7 @@ func (s *Store) exportOVA(ctx context.Context, disk string, from Format) (*Expor
 	}
 	defer vmdk.Close()
 
-	var sectors [8]byte // the capacity in a VMDK's header
+	var sectors [8]byte // the disk's size in 512-byte sectors, from the VMDK's header
 	if _, err := vmdk.ReadAt(sectors[:], 12); err != nil {
 		return nil, err
 	}
@@ -51,11 +51,12 @@ func (s *Store) exportOVA(ctx context.Context, disk string, from Format) (*Expor
 	return &Exported{out, size}, nil
 }
 
-// exportedByMica lets an import recognize the descriptor below.
+// micaExportInfo is the text in ovfTemplate by which an import recognizes an OVA that Mica exported.
 const exportedByMica = "An image exported by Mica"
 
-// ovfTemplate describes a machine with 2 processors, 2 GiB of memory, a network card and the disk. The sizes are fixed,
-// because an image does not specify an instance size.
+// ovfTemplate is the descriptor of an exported OVA: a machine with 2 processors, 2 GiB of memory, a network card and
+// the disk. These are fixed, because an image does not specify a machine. The format's arguments are the bytes of the
+// VMDK file and of the virtual disk.
 const ovfTemplate = `<?xml version="1.0" encoding="UTF-8"?>
 <Envelope xmlns="http://schemas.dmtf.org/ovf/envelope/1" xmlns:ovf="http://schemas.dmtf.org/ovf/envelope/1"
     xmlns:rasd="http://schemas.dmtf.org/wbem/wscim/1/cim-schema/2/CIM_ResourceAllocationSettingData">

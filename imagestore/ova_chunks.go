@@ -8,8 +8,8 @@ import (
 	"strconv"
 )
 
-// chunkName matches a chunk: a part of a large file that was split in an OVA. The OVF standard (DSP0243) appends a
-// nine-digit number to the file's name.
+// chunkNamePattern matches the name of a chunk: a part of a large file that was split in an OVA (a VM's archive). The
+// OVF standard (DSP0243) appends a nine-digit number to the file's name.
 var chunkName = regexp.MustCompile(`^(.+)\.(\d{9})$`)
 
 // keepChunk saves an archive member to a temporary file if it is a chunk. Chunks are not decoded until the archive has
@@ -59,7 +59,8 @@ func (u *unpacker) joinChunks() error {
 			parts = append(parts, io.NewSectionReader(chunk, 0, chunk.size))
 		}
 
-		// A joined file may be compressed, but must not be an archive, which could contain further chunks.
+		// The joined file may be compressed. Setting joining forbids it to be an archive, which could contain further
+		// chunks.
 		u.joining = true
 		if err := u.unpackStream(io.MultiReader(parts...), file, 1); err != nil {
 			return err
@@ -69,6 +70,7 @@ func (u *unpacker) joinChunks() error {
 	return nil
 }
 
+// discardChunks removes the temporary files that hold the chunks of a split file.
 func (u *unpacker) discardChunks(file string) {
 	for _, chunk := range u.chunks[file] {
 		chunk.discard()

@@ -9,7 +9,8 @@ import (
 	"strings"
 )
 
-// MaxDisks is the maximum number of disks in an imported OVA. It equals the maximum number of volumes of a guest.
+// MaxDisks is the maximum number of disks in an imported OVA (an archive with a VM's disks and settings). It equals the
+// maximum number of volumes of a guest.
 const MaxDisks = 16
 
 // archiveDisk is a disk that was unpacked into a temporary file.
@@ -20,9 +21,9 @@ type archiveDisk struct {
 
 // unpacked holds the disks of an archive or a compressed file. The caller must discard all files.
 type unpacked struct {
-	root      *tempFile
-	data      []*tempFile // only with Options.AllDisks
-	appliance *Appliance  // nil without a descriptor
+	root      *tempFile   // the disk to boot from
+	data      []*tempFile // the other disks; only with Options.AllDisks
+	appliance *Appliance  // the VM's settings; nil without an OVF descriptor
 }
 
 func (u *unpacked) discard() {
@@ -34,6 +35,7 @@ func (u *unpacked) discard() {
 // isAppleDouble reports whether a file is one of the ._NAME files that macOS adds for each file.
 func isAppleDouble(name string) bool { return strings.HasPrefix(name, "._") }
 
+// isDescriptor reports whether a file name is that of an OVF descriptor, the XML file with a VM's settings.
 func isDescriptor(name string) bool {
 	return strings.HasSuffix(strings.ToLower(name), ".ovf") && !isAppleDouble(name)
 }
@@ -49,12 +51,13 @@ func (u *unpacker) readDescriptor(in io.Reader, name string) {
 	}
 }
 
+// refuseDescriptor returns the error for an OVF descriptor that cannot be used.
 func unusableDescriptor(reason error) error {
 	return refuse("contents", "the OVF descriptor cannot be used, because %v. To import a disk without the machine's settings, "+
 		"unpack the archive if there is one, and import the disk's file", reason)
 }
 
-// describedDiskOf returns the descriptor's disk whose file is the named archive member, or nil.
+// describedDiskOf returns the descriptor's entry for the disk in the named archive member, or nil.
 func (u *unpacker) describedDiskOf(name string) *describedDisk {
 	if u.ovf != nil {
 		if at := slices.IndexFunc(u.ovf.disks, func(d describedDisk) bool { return d.hasFile(name) }); at >= 0 {
@@ -64,6 +67,7 @@ func (u *unpacker) describedDiskOf(name string) *describedDisk {
 	return nil
 }
 
+// isInDescriptor reports whether the descriptor names an archive member as a disk.
 func (u *unpacker) isInDescriptor(name string) bool { return u.describedDiskOf(name) != nil }
 
 // hasRoot reports whether the descriptor names a file for its machine to boot from.
@@ -80,7 +84,7 @@ func (u *unpacker) remainingBytes() int64 {
 	return limit
 }
 
-// add unpacks one more disk.
+// addDisk copies a disk from in to a temporary file, and adds it to u.disks. name is its name in the archive.
 func (u *unpacker) add(in io.Reader, name string) error {
 	switch {
 	case len(u.disks) > 0 && !u.opt.AllDisks:
@@ -97,6 +101,8 @@ func (u *unpacker) add(in io.Reader, name string) error {
 	return nil
 }
 
+// refuseSeveralDisks returns the error for an archive in which only one disk was expected. reason is appended to the
+// names of two of its disks.
 func severalDisks(first, second, reason string) error {
 	return refuse("contents", "the archive contains several disks (including %.80q and %.80q)%s: unpack it, and import the boot disk",
 		first, second, reason)
@@ -111,7 +117,7 @@ func tooManyDisks() error {
 func (u *unpacker) takeDisks() (_ *unpacked, err error) {
 	out := &unpacked{}
 	switch {
-	case u.ovfErr != nil && u.opt.AllDisks: // without AllDisks, the caller wants a disk and not a machine
+	case u.ovfErr != nil && u.opt.AllDisks: // without AllDisks, only a disk is wanted, so a bad descriptor is ignored
 		return nil, unusableDescriptor(u.ovfErr)
 	case u.ovf == nil && len(u.disks) > 1:
 		return nil, severalDisks(u.disks[0].name, u.disks[1].name, " but no OVF descriptor")
@@ -121,7 +127,7 @@ func (u *unpacker) takeDisks() (_ *unpacked, err error) {
 		out.appliance = &u.ovf.Appliance
 	}
 
-	// A single disk is the root, whatever its name.
+	// Boot from the archive's only disk, even if the descriptor gives it another name.
 	if len(u.disks) == 1 && (!u.hasRoot() || len(u.ovf.disks) == 1 || !u.opt.AllDisks) {
 		out.root, u.disks = u.disks[0].tempFile, nil
 		return out, nil
@@ -142,7 +148,7 @@ func (u *unpacker) takeDisks() (_ *unpacked, err error) {
 	return out, nil
 }
 
-// take removes a disk's file from the unpacker and returns it. For an empty disk, it creates a sparse raw file.
+// takeDisk removes a disk's file from the unpacker and returns it. For an empty disk, it creates a sparse raw file.
 func (u *unpacker) take(d describedDisk) (*tempFile, error) {
 	if d.file != "" {
 		at := slices.IndexFunc(u.disks, func(a archiveDisk) bool { return d.hasFile(a.name) })
@@ -169,8 +175,8 @@ func (u *unpacker) take(d describedDisk) (*tempFile, error) {
 	return file, nil
 }
 
-// validateAppliance adds an OVA's other disks and its settings to its root disk. Each disk is validated like the root,
-// but need not be bootable.
+// validateAppliance adds an OVA's data disks and machine settings to root, its boot disk. Each data disk is validated
+// like the boot disk, but need not be bootable.
 func (s *Store) validateAppliance(ctx context.Context, root *Disk, from *unpacked, opt Options) error {
 	root.Appliance = from.appliance
 	if from.appliance == nil {
@@ -192,7 +198,7 @@ func (s *Store) validateAppliance(ctx context.Context, root *Disk, from *unpacke
 	return nil
 }
 
-// saveDataDisks adds an OVA's other disks to the store as images.
+// saveDataDisks adds d.Data, the disks that came with d in an OVA, to the store as images.
 func (d *Disk) saveDataDisks() (err error) {
 	for n, disk := range d.Data {
 		if d.Appliance.Data[n], err = disk.saveAsImage(); err != nil {

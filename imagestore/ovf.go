@@ -11,20 +11,21 @@ import (
 	"github.com/micacloud/mica/internal/base/userdoc"
 )
 
-// maxDescriptor is the size of the largest OVF descriptor that is read. License texts make some a few hundred KiB.
+// maxDescriptorBytes limits the size of an OVF descriptor, the XML file with the settings of an exported VM.
+// Descriptors with license texts reach a few hundred KiB.
 const maxDescriptor = 4 << 20
 
-// maxDescriptorElements is ten times what an appliance with hundreds of properties has.
+// maxDescriptorElements limits the XML elements in a descriptor. It is ten times the number in a large real descriptor.
 const maxDescriptorElements = 20_000
 
-// Appliance is what the descriptor of an OVA says about its machine.
+// Appliance holds the machine settings from the descriptor of an OVA, a tar archive with a descriptor and disks.
 type Appliance struct {
-	Windows    bool
+	Windows    bool   // the guest's operating system is Windows
 	BootMode   string // BootBIOS or BootUEFI; empty if the descriptor does not say
-	SecureBoot bool   // only with BootUEFI
-	TPM        bool   // only with BootUEFI
-	Virtio     bool   // the root disk is on a virtio controller
-	// Data describes the disks after the root, in order. It is filled in only with Options.AllDisks.
+	SecureBoot bool   // the firmware runs only signed boot loaders; only with BootUEFI
+	TPM        bool   // the machine has a Trusted Platform Module; only with BootUEFI
+	Virtio     bool   // the guest can boot from virtio, the disk interface designed for VMs
+	// Data describes the disks other than the boot disk, in order. It is filled in only with Options.AllDisks.
 	Data []Info
 }
 
@@ -32,12 +33,12 @@ type Appliance struct {
 type descriptor struct {
 	Appliance
 	disks  []describedDisk // the boot disk first
-	system *ovfSystem
+	system *ovfSystem      // the machine's XML element
 }
 
-// describedDisk is a file in the archive, or an empty disk with a capacity.
+// describedDisk is a disk that the descriptor lists: either a file in the archive, or an empty disk with a capacity.
 type describedDisk struct {
-	file       string // as the descriptor names it, relative to its own folder
+	file       string // path relative to the descriptor's folder; "" for an empty disk
 	chunks     int64  // number of chunks that the file is split into; 0 if it is not split or the number is unknown
 	capacity   int64  // in bytes; for a disk with a file, 0 if unknown
 	controller string // InstanceID of the hardware item for the disk's controller
@@ -45,9 +46,11 @@ type describedDisk struct {
 
 // The types below name elements without their namespaces, which differ between OVF 1 and 2.
 
+// ovfEnvelope is the root element of a descriptor.
 type ovfEnvelope struct {
-	Files   []ovfFile `xml:"References>File"`
-	Disks   []ovfDisk `xml:"DiskSection>Disk"`
+	Files []ovfFile `xml:"References>File"`
+	Disks []ovfDisk `xml:"DiskSection>Disk"`
+	// Options are the deployment options: variants of the machine, such as small and large.
 	Options []struct {
 		ID      string `xml:"id,attr"`
 		Default string `xml:"default,attr"`
@@ -55,43 +58,48 @@ type ovfEnvelope struct {
 	ovfCollection
 }
 
+// ovfCollection is a group of machines, which may contain further groups.
 type ovfCollection struct {
 	Systems     []ovfSystem     `xml:"VirtualSystem"`
 	Collections []ovfCollection `xml:"VirtualSystemCollection"`
-	Properties  []ovfSetting    `xml:"ProductSection>Property"`
+	Properties  []ovfSetting    `xml:"ProductSection>Property"` // settings for the software in the guests
 }
 
+// ovfFile is a file that accompanies the descriptor.
 type ovfFile struct {
 	ID        string `xml:"id,attr"`
-	Href      string `xml:"href,attr"`
-	Size      string `xml:"size,attr"`
-	ChunkSize string `xml:"chunkSize,attr"`
+	Href      string `xml:"href,attr"`      // path or URL
+	Size      string `xml:"size,attr"`      // bytes; optional
+	ChunkSize string `xml:"chunkSize,attr"` // bytes per part, if the file is split
 }
 
+// ovfDisk is a virtual disk.
 type ovfDisk struct {
 	ID       string `xml:"diskId,attr"`
-	File     string `xml:"fileRef,attr"`
-	Parent   string `xml:"parentRef,attr"`
-	Capacity string `xml:"capacity,attr"`
-	Units    string `xml:"capacityAllocationUnits,attr"`
+	File     string `xml:"fileRef,attr"`                 // ID of its ovfFile; "" for an empty disk
+	Parent   string `xml:"parentRef,attr"`               // ID of a disk to which this one holds only changes
+	Capacity string `xml:"capacity,attr"`                // size, counted in Units
+	Units    string `xml:"capacityAllocationUnits,attr"` // such as "byte * 2^30"
 }
 
+// ovfSystem is one virtual machine.
 type ovfSystem struct {
 	ID   string `xml:"id,attr"`
 	Name string
-	Info string
+	Info string // a description in free text
 	OS   struct {
-		ID          string `xml:"id,attr"`
-		VMware      string `xml:"osType,attr"`
-		VirtualBox  string `xml:"OSType"`
+		ID          string `xml:"id,attr"`     // a standard number for the operating system
+		VMware      string `xml:"osType,attr"` // VMware's name for it
+		VirtualBox  string `xml:"OSType"`      // VirtualBox's name for it
 		Description string
 	} `xml:"OperatingSystemSection"`
-	Hardware   []ovfHardware `xml:"VirtualHardwareSection"` // alternatives for different hypervisors
-	Properties []ovfSetting  `xml:"ProductSection>Property"`
-	// BootOrder is VMware's extension, and Machine is VirtualBox's.
+	Hardware   []ovfHardware `xml:"VirtualHardwareSection"`  // alternatives for different hypervisors
+	Properties []ovfSetting  `xml:"ProductSection>Property"` // settings for the software in the guest
+	// BootOrder lists the devices to boot from. Only VMware writes it.
 	BootOrder []struct {
-		Item string `xml:"instanceId,attr"`
+		Item string `xml:"instanceId,attr"` // InstanceID of the device's ovfItem
 	} `xml:"BootOrderSection"`
+	// Machine holds the settings that only VirtualBox writes.
 	Machine struct {
 		Firmware ovfKind `xml:"Hardware>Firmware"`
 		TPM      ovfKind `xml:"Hardware>TrustedPlatformModule"`
@@ -103,31 +111,40 @@ type ovfSystem struct {
 	}
 }
 
+// ovfHardware lists a machine's devices and settings.
 type ovfHardware struct {
 	Items       []ovfItem    `xml:"Item"`
-	Storage     []ovfItem    `xml:"StorageItem"`
-	Ethernet    []ovfItem    `xml:"EthernetPortItem"`
-	Config      []ovfSetting `xml:"Config"`
-	ExtraConfig []ovfSetting `xml:"ExtraConfig"`
+	Storage     []ovfItem    `xml:"StorageItem"`      // OVF 2 lists disks here instead of in Items
+	Ethernet    []ovfItem    `xml:"EthernetPortItem"` // OVF 2 lists network cards here
+	Config      []ovfSetting `xml:"Config"`           // VMware's settings
+	ExtraConfig []ovfSetting `xml:"ExtraConfig"`      // VMware's advanced settings
 }
 
+// ovfItem is one piece of a machine's hardware, such as its memory, a controller or a disk.
 type ovfItem struct {
-	// The deployment options that include the item; empty means all.
-	Options                                      string `xml:"configuration,attr"`
+	// Options lists the deployment options (variants of the machine) that include the item; empty means all.
+	Options string `xml:"configuration,attr"`
+	// The item's ID, its controller's ID, its own address (such as a bus number or MAC), and its slot on the
+	// controller.
 	InstanceID, Parent, Address, AddressOnParent string
-	ResourceType, ResourceSubType, HostResource  string
+	// The kind of device as a number, its model, and a reference to the disk or file behind it.
+	ResourceType, ResourceSubType, HostResource string
+	// The amount (of memory, for example), the unit of that amount, and the network of a network card.
 	VirtualQuantity, AllocationUnits, Connection string
 }
 
+// ovfSetting is a key with a value.
 type ovfSetting struct {
-	Key    string `xml:"key,attr"`
-	Value  string `xml:"value,attr"`
+	Key   string `xml:"key,attr"`
+	Value string `xml:"value,attr"`
+	// Values replace Value in the deployment options that they list.
 	Values []struct {
 		Options string `xml:"configuration,attr"`
 		Value   string `xml:"value,attr"`
 	} `xml:"Value"`
 }
 
+// ovfTypeElement is an element of which only the attribute "type" is needed.
 type ovfKind struct {
 	Type string `xml:"type,attr"`
 }
@@ -163,13 +180,14 @@ func parseDescriptor(r io.Reader) (*descriptor, error) {
 		return nil, err
 	}
 
-	// Mica's exports name an IDE controller for other hypervisors, but their guests may have only virtio drivers.
+	// An OVA that Mica exported names an IDE controller, which other hypervisors understand. Its guest ran on virtio,
+	// though, and may have no IDE driver.
 	d.Virtio = strings.Contains(strings.ToLower(s.item(root.Parent).ResourceSubType), "virtio") || s.Info == exportedByMica
 	return d, nil
 }
 
-// allSystems returns the machines of a collection and its nested collections. A single machine inherits the
-// collection's properties.
+// allSystems returns the machines of a collection and its nested collections. If there is only one machine, it inherits
+// the collection's properties.
 func (c *ovfCollection) allSystems() []ovfSystem {
 	out := slices.Clone(c.Systems)
 	for _, inner := range c.Collections {
@@ -231,7 +249,7 @@ func (s *ovfSystem) applyOption(option string) {
 	h.Items, h.Storage = items, nil
 }
 
-// item returns the hardware item with an instance ID, or the zero value.
+// item returns the hardware item with the given InstanceID, or the zero value.
 func (s *ovfSystem) item(id string) ovfItem {
 	for _, item := range s.Hardware[0].Items {
 		if item.InstanceID == id {
@@ -241,10 +259,11 @@ func (s *ovfSystem) item(id string) ovfItem {
 	return ovfItem{}
 }
 
-// windowsIDs are the values of CIM_OperatingSystem.OSType for Windows 2000 to Windows 7. Descriptors identify later
-// versions by name.
+// windowsIDs are the standard numbers (CIM_OperatingSystem.OSType) of the systems from Windows 2000 to Windows 7.
+// Descriptors identify later versions by name.
 var windowsIDs = strings.Fields("58 67 69 70 71 72 73 74 76 77 103 105")
 
+// appliance extracts the machine's operating system and firmware settings.
 func (s *ovfSystem) appliance() Appliance {
 	h := s.Hardware[0]
 	settings := map[string]string{}

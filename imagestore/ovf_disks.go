@@ -11,11 +11,12 @@ import (
 	"strings"
 )
 
-// resourceDisk is the ResourceType of a hard disk in CIM, the hardware model that OVF uses.
+// resourceDisk is the ResourceType that marks a hardware item as a hard disk in an OVF descriptor (a VM's settings in
+// XML).
 const resourceDisk = "17"
 
 // disks returns the machine's disks: first those in its boot order, then the others by controller type, controller and
-// port. Controller types are ordered by their first disk in the descriptor.
+// slot on the controller. Controller types are ordered by their first disk in the descriptor.
 func (s *ovfSystem) disks() ([]ovfItem, error) {
 	listed := slices.DeleteFunc(slices.Clone(s.Hardware[0].Items), func(i ovfItem) bool { return strings.TrimSpace(i.ResourceType) != resourceDisk })
 	if len(listed) > 4*MaxDisks { // only bounds the work here; the import enforces MaxDisks later
@@ -33,7 +34,7 @@ func (s *ovfSystem) disks() ([]ovfItem, error) {
 				boots = min(boots, n)
 			}
 		}
-		bus, _ := strconv.Atoi(controller.Address) // both are optional
+		bus, _ := strconv.Atoi(controller.Address) // both addresses are optional, and default to 0
 		port, _ := strconv.Atoi(disk.AddressOnParent)
 		positions[disk] = []int{boots, slices.Index(kinds, controller.ResourceType), bus, port}
 	}
@@ -41,10 +42,11 @@ func (s *ovfSystem) disks() ([]ovfItem, error) {
 	return listed, nil
 }
 
-// resolve finds the disk that each hardware item refers to. It returns the disks with the root disk first, and the root
-// disk's item.
+// resolveDisks finds the disk that each hardware item refers to. It returns the disks with the boot disk first, and as
+// root the boot disk's item. properties are the machine's settings, to which a disk's capacity may refer.
 func (e *ovfEnvelope) resolve(items []ovfItem, properties []ovfSetting) (disks []describedDisk, root ovfItem, err error) {
-	// Some exporters list a disk without connecting it to an item, or write no item for it.
+	// Some exporting programs list a disk that no hardware item refers to. Such disks go to the items that name no
+	// disk.
 	spare := slices.DeleteFunc(slices.Clone(e.Disks), func(d ovfDisk) bool {
 		return slices.ContainsFunc(items, func(i ovfItem) bool { return resourceID(i) == d.ID })
 	})
@@ -63,7 +65,7 @@ func (e *ovfEnvelope) resolve(items []ovfItem, properties []ovfSetting) (disks [
 			d = ovfDisk{ID: item.InstanceID, Capacity: item.VirtualQuantity, Units: item.AllocationUnits}
 		case id == "" && len(spare) > 0:
 			d, spare = spare[0], spare[1:]
-		case id == "", slices.Contains(seen, id): // an empty slot, or a second path to a disk
+		case id == "", slices.Contains(seen, id): // an empty slot, or a disk that an earlier item also refers to
 			continue
 		case strings.Contains(item.HostResource, "/file/"):
 			d = ovfDisk{ID: id, File: id}
@@ -81,11 +83,11 @@ func (e *ovfEnvelope) resolve(items []ovfItem, properties []ovfSetting) (disks [
 		if disk.file != "" && slices.ContainsFunc(disks, func(other describedDisk) bool { return other.file == disk.file }) {
 			return nil, root, fmt.Errorf("two of its disks have the same file %.80q", disk.file)
 		}
-		if disk.file != "" { // vCenter lets several items refer to one empty disk as a template, so only a file counts as seen
+		if disk.file != "" { // VMware vCenter lets several items name one empty disk, and means a new disk for each
 			seen = append(seen, id)
 		}
 
-		// An empty disk cannot boot, even if it has the first port.
+		// Boot from the first disk that has a file. An empty disk cannot boot, even if it comes first.
 		if !hasRoot && disk.file != "" {
 			disks, root, hasRoot = slices.Insert(disks, 0, disk), item, true
 		} else {
@@ -122,7 +124,7 @@ func (e *ovfEnvelope) describe(d ovfDisk, properties []ovfSetting) (describedDis
 	if capacity, ok := d.bytes(properties); ok {
 		disk.capacity = capacity
 	}
-	size, _ := strconv.ParseInt(e.Files[at].Size, 10, 64) // both are optional
+	size, _ := strconv.ParseInt(e.Files[at].Size, 10, 64) // Size and ChunkSize are optional
 	each, _ := strconv.ParseInt(e.Files[at].ChunkSize, 10, 64)
 	if size > 0 && each > 0 {
 		disk.chunks = (size-1)/each + 1
@@ -130,10 +132,12 @@ func (e *ovfEnvelope) describe(d ovfDisk, properties []ovfSetting) (describedDis
 	return disk, nil
 }
 
-// byteUnits matches the units of a capacity, such as "byte * 2^30" or "byte*1024*1024". The default is bytes.
+// byteUnitsPattern matches the units of a capacity, such as "byte * 2^30" or "byte*1024*1024", once spaces are removed.
+// An empty text means bytes.
 var byteUnits = regexp.MustCompile(`^(?:byte(?:\*2\^(\d\d?)|(?:\*1024){1,4})?)?$`)
 
-// bytes returns the disk's capacity, which may be the default value of a property.
+// capacityBytes returns the disk's capacity, or false if it is invalid. A capacity of the form ${KEY} stands for the
+// value of that key in properties.
 func (d ovfDisk) bytes(properties []ovfSetting) (int64, bool) {
 	text := d.Capacity
 	for _, p := range properties {

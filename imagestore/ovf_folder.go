@@ -13,8 +13,9 @@ import (
 	"syscall"
 )
 
-// OpenSource opens a file to import, and returns how many bytes of storage it takes. An OVF descriptor, or a folder with
-// one descriptor, is read together with its disks as an OVA.
+// OpenSource opens a file to import, and returns how many bytes of storage it takes. If name is an OVF descriptor (a
+// VM's settings in XML), or a folder with one descriptor, the result is a tar stream of the descriptor and its disks,
+// which is the OVA format.
 func OpenSource(name string) (_ io.ReadCloser, size int64, err error) {
 	stat, err := os.Stat(name)
 	switch {
@@ -32,7 +33,7 @@ func OpenSource(name string) (_ io.ReadCloser, size int64, err error) {
 	return f, allocated(stat), err
 }
 
-// allocated returns the size of a file without its holes.
+// allocatedBytes returns the size of a file without its holes.
 func allocated(stat fs.FileInfo) int64 {
 	if sys, ok := stat.Sys().(*syscall.Stat_t); ok {
 		return min(stat.Size(), sys.Blocks*512)
@@ -40,8 +41,8 @@ func allocated(stat fs.FileInfo) int64 {
 	return stat.Size()
 }
 
-// openFolder returns a tar stream of a descriptor and its disks. The descriptor is untrusted, so os.Root prevents its
-// names and any symbolic links from leading outside the folder.
+// openFolder returns a tar stream of the descriptor named ovf in dir and of its disks. The descriptor is untrusted, so
+// os.Root prevents the paths in it, and any symbolic links, from leading outside the folder.
 func openFolder(dir, ovf string) (_ io.ReadCloser, size int64, err error) {
 	root, err := os.OpenRoot(dir)
 	if err != nil {
@@ -53,7 +54,7 @@ func openFolder(dir, ovf string) (_ io.ReadCloser, size int64, err error) {
 		return nil, 0, err
 	}
 	for _, name := range members {
-		if stat, err := root.Stat(name); err == nil { // pack reports a failure later
+		if stat, err := root.Stat(name); err == nil { // writeTar reports an unreadable file later
 			size += allocated(stat)
 		}
 	}
@@ -66,7 +67,8 @@ func openFolder(dir, ovf string) (_ io.ReadCloser, size int64, err error) {
 	return r, size, nil
 }
 
-// folderMembers returns the descriptor and the files of its disks. With an empty name, it finds the descriptor.
+// folderMembers returns the file names of the descriptor ovf and of its disks. If ovf is empty, it uses the folder's
+// only descriptor.
 func folderMembers(root *os.Root, ovf string) ([]string, error) {
 	if ovf == "" {
 		all, _ := fs.Glob(root.FS(), "*") // the pattern is valid
@@ -101,8 +103,8 @@ func folderMembers(root *os.Root, ovf string) ([]string, error) {
 	return members, nil
 }
 
-// filesOf returns a disk's file or its chunks. A file that the descriptor names by a URL must have been downloaded into
-// the folder.
+// filesOf returns the name of a disk's file, or the names of its numbered parts if the file is split. A file that the
+// descriptor names by a URL must have been downloaded into the folder.
 func filesOf(root *os.Root, disk describedDisk) (files []string) {
 	for _, href := range disk.paths() {
 		for _, name := range []string{path.Clean(href), path.Base(href)} {
@@ -125,7 +127,8 @@ func isFile(root *os.Root, name string) bool {
 	return err == nil && stat.Mode().IsRegular()
 }
 
-// pack writes a tar file whose bytes depend only on the names and contents, so that a repeated import is recognized.
+// writeTar writes the members as a tar file. Its bytes depend only on their names and contents, so a repeated import
+// has the same digest.
 func pack(w io.Writer, root *os.Root, members []string) error {
 	out := tar.NewWriter(w)
 	for _, name := range members {

@@ -15,8 +15,9 @@ import (
 	"github.com/micacloud/mica/internal/guest/machine"
 )
 
-// DescribeMachine reads only the descriptor of an OVA, an OVF file or a folder with an OVF file. The machine's disks are in the
-// order in which Examine returns them.
+// DescribeMachine returns the settings of an exported VM, from its OVF descriptor (an XML file). name is the
+// descriptor, a folder that holds it, or an OVA archive. The disks are not read, and are listed in the order in which
+// PrepareDisk returns them.
 func DescribeMachine(name string) (*machine.Machine, error) {
 	file, _, err := OpenSource(name)
 	if err != nil {
@@ -25,7 +26,7 @@ func DescribeMachine(name string) (*machine.Machine, error) {
 	defer file.Close()
 
 	buffered := bufio.NewReaderSize(file, probeSize)
-	start, _ := buffered.Peek(probeSize) // a short file is reported below
+	start, _ := buffered.Peek(probeSize) // the tar reader below reports a file that is too short
 	var in io.Reader = buffered
 	if packed := detectPacking(start); packed != "" && packed != packedTar && packed != packedZip {
 		var done func()
@@ -51,6 +52,7 @@ func DescribeMachine(name string) (*machine.Machine, error) {
 	}
 }
 
+// machine converts the descriptor to a description that is independent of OVF.
 func (d *descriptor) machine() *machine.Machine {
 	s := d.system
 	m := &machine.Machine{
@@ -67,7 +69,7 @@ func (d *descriptor) machine() *machine.Machine {
 		item.addTo(m)
 	}
 
-	// VirtualBox records MAC addresses only in its own section, without colons.
+	// VirtualBox writes MAC addresses in its own XML section instead of the hardware items, and without colons.
 	n := 0
 	for _, a := range s.Machine.Adapters {
 		if mac, err := hex.DecodeString(a.MAC); isTrue(a.Enabled) && n < len(m.Interfaces) && err == nil {
@@ -81,6 +83,7 @@ func (d *descriptor) machine() *machine.Machine {
 	return m
 }
 
+// bus returns the kind of controller that a disk is attached to.
 func (s *ovfSystem) bus(d describedDisk) string {
 	switch kind := strings.ToLower(s.item(d.controller).ResourceSubType); {
 	case strings.Contains(kind, "virtio") && strings.Contains(kind, "scsi"):

@@ -9,8 +9,8 @@ import (
 	"github.com/micacloud/mica/internal/base/userdoc"
 )
 
-// decodeOVF reads a descriptor of any version into the types of OVF 1. It is safe for untrusted input, because
-// encoding/xml neither expands custom entities nor opens other files.
+// decodeOVF reads an OVF descriptor (a VM's settings in XML) of any version into the structs for version 1. It is safe
+// for untrusted input, because encoding/xml neither expands custom entities nor opens other files.
 func decodeOVF(r io.Reader, into *ovfEnvelope) error {
 	file, err := io.ReadAll(io.LimitReader(r, maxDescriptor))
 	if err != nil {
@@ -49,7 +49,7 @@ func (m *legacyNameMapper) Token() (xml.Token, error) {
 		}
 		m.open = append(m.open, t.Name)
 		return t, err
-	case xml.EndElement: // the inner decoder has matched it with its start
+	case xml.EndElement: // m.open is not empty, because m.in rejects an end tag without a start tag
 		t.Name, m.open = m.open[len(m.open)-1], m.open[:len(m.open)-1]
 		return t, err
 	}

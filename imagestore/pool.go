@@ -15,40 +15,44 @@ import (
 	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
-// DefaultPool is the pool name for disks in the store's own directory.
+// DefaultPool is the name of the store's own directory when it is used as a Pool, a place for the disks of volumes.
 const DefaultPool = "default"
 
-// poolPrefix begins the name of a pool's directory. The rest is random, and only AddPool creates such a directory. A
-// mount point whose disk is missing or different is therefore never mistaken for the pool.
+// poolPrefix begins the name of a pool's directory. The rest is random, and only AddPool creates such a directory. If
+// the pool's drive is not mounted, or another drive is, the directory is therefore missing, and the pool counts as
+// offline.
 const poolPrefix = "mica-pool-"
 
 const (
-	typesExtension = ".types"
-	maxPools       = 16
+	typesExtension = ".types" // of the file that lists a pool's volume types
+	maxPools       = 16       // per host, not counting DefaultPool
 )
 
+// poolNamePattern matches the valid names of pools.
 var poolName = regexp.MustCompile(`^[a-z0-9][a-z0-9-]{0,19}$`)
 
 var (
 	// ErrPoolOffline says that a pool's directory cannot be reached.
 	ErrPoolOffline = errors.New("is not available")
-	errNoPool      = errors.New("does not exist on this host")
+	// errNoPool says that no pool has the name.
+	errNoPool = errors.New("does not exist on this host")
 )
 
 // Pool is an additional directory for the disks of volumes, usually on another physical disk.
 type Pool struct {
 	Name  string
 	Dir   string   // absolute
-	Types []string // the EBS volume types that are created in this pool
+	Types []string // the volume types (AWS's names, such as gp3) whose new volumes go here
 	Err   error    // ErrPoolOffline with its cause, or nil
 }
 
+// poolsDir returns the directory that holds a symbolic link to each pool's directory.
 func (s *Store) poolsDir() string { return filepath.Join(s.dir, "pools") }
 
 // poolDir returns the directory of a pool's disks. With ErrPoolOffline, it returns where that directory should be.
 func (s *Store) poolDir(name string) (string, error) {
 	link := filepath.Join(s.poolsDir(), name)
-	if name == DefaultPool { // holds disks that have moved back to the default pool; see pool_move.go
+	if name == DefaultPool { // a real directory and not a link; it holds disks that moved here from other pools
 		return link, nil
 	}
 	dir, err := os.Readlink(link)
@@ -88,7 +92,8 @@ func (s *Store) Pools() (all []Pool, err error) {
 	return all, err
 }
 
-// AddPool creates a pool in an existing directory. If path is the directory of an earlier pool, AddPool uses that pool's disks again.
+// AddPool creates a pool inside the existing directory path, for new volumes of the given types. If path is the
+// directory of an earlier pool, AddPool uses that pool's disks again.
 func (s *Store) AddPool(name, path string, types []string) error {
 	s.poolChange.Lock()
 	defer s.poolChange.Unlock()
@@ -122,6 +127,7 @@ func (s *Store) AddPool(name, path string, types []string) error {
 }
 
 // createPoolDir creates a pool directory in path. If path is itself the directory of an earlier pool, it returns path.
+// It refuses a path that already holds one of others, the current pools.
 func createPoolDir(path string, others []Pool) (string, error) {
 	if info, err := os.Stat(path); err != nil || !info.IsDir() || !filepath.IsAbs(path) {
 		return "", fmt.Errorf("%s is not the absolute path of a directory on this host; mount the disk first", path)
@@ -202,11 +208,12 @@ func (s *Store) SetPoolTypes(name string, types []string) error {
 	return s.setTypes(name, types)
 }
 
+// setTypes writes the file that lists a pool's volume types.
 func (s *Store) setTypes(name string, types []string) error {
 	return atomicfile.Write(filepath.Join(s.poolsDir(), name+typesExtension), []byte(strings.Join(types, " ")+"\n"), 0o644)
 }
 
-// addedPool returns a pool other than the default one.
+// addedPool returns a pool that AddPool created, even if it is offline. The result has no Types.
 func (s *Store) addedPool(name string) (Pool, error) {
 	if name == DefaultPool {
 		return Pool{}, errors.New("the default pool is the host's setting storage-dir, and gets the types that no other pool has")
@@ -256,8 +263,8 @@ func (s *Store) RelocatePool(name, path string) error {
 	return s.setLink(filepath.Join(s.poolsDir(), name), dir)
 }
 
-// RemovePool removes a pool that has no volumes, and deletes its directory if it is empty. With lost, it removes an
-// offline pool even if it has volumes, which are then missing.
+// RemovePool removes a pool that has no volumes, and deletes its directory if it is empty. If lost is true, the pool
+// must be offline, and is removed even if it has volumes, which are then missing.
 func (s *Store) RemovePool(name string, lost bool) error {
 	s.poolChange.Lock()
 	defer s.poolChange.Unlock()
@@ -277,8 +284,8 @@ func (s *Store) RemovePool(name string, lost bool) error {
 			name, len(volumes), volumes[0])
 	}
 
-	// If a disk is being created in the pool, its temporary file prevents the removal of the directory. Committing that
-	// disk then fails, because the pool is unknown.
+	// Remove the link to the pool, and its directory only if that is empty. A disk that is being created there keeps
+	// the directory in place, but cannot become a volume: its last step looks the pool up again, and fails.
 	link := filepath.Join(s.poolsDir(), name)
 	if err := errors.Join(remove(link), remove(link+typesExtension)); err != nil {
 		return err
@@ -287,7 +294,8 @@ func (s *Store) RemovePool(name string, lost bool) error {
 	return nil
 }
 
-// setLink durably creates or replaces a symbolic link. A short link needs no data block, so this works on a full disk.
+// setLink durably creates or replaces a symbolic link. The file system stores a short link in its inode, so this works
+// even when no space is free.
 func (s *Store) setLink(link, target string) error {
 	tmp := filepath.Join(s.volumeDir(), s.tempNamePrefix+rand.Text())
 	crashpoint("symlink")

@@ -10,11 +10,14 @@ import (
 	"time"
 )
 
-// A volume's entry is the file volumes/ID.qcow2. It is either the disk itself, or a symbolic link to the disk in a
-// pool. The volume's other files are always in the same directory as the entry.
+// A volume's entry is the file volumes/ID.qcow2. It is either the disk itself, or a symbolic link to the disk in a pool
+// (an additional directory for disks, usually on another drive). The volume's other files, such as its UEFI variables,
+// are always in the same directory as the entry.
 
+// linkPrefix begins the target of every symbolic link to a disk in a pool.
 const linkPrefix = "../pools/"
 
+// poolLinkTarget returns the target for a symbolic link to volume id's disk in a pool.
 func linkTo(pool, id string) string { return linkPrefix + pool + "/" + id + extension }
 
 // linkedPool returns the pool into which a link points. It returns "" if the file is not such a link or does not exist.
@@ -26,7 +29,8 @@ func linkedPool(link string) string {
 	return ""
 }
 
-// PoolOf returns the pool that has a volume's disk, also while the pool is offline. For an unknown volume, it returns DefaultPool.
+// PoolOf returns the pool that has a volume's disk, even while the pool's directory is unreachable. For an unknown
+// volume, it returns DefaultPool.
 func (s *Store) PoolOf(id string) string {
 	return cmp.Or(linkedPool(s.volumeFile(id, extension)), DefaultPool)
 }
@@ -42,7 +46,7 @@ func (s *Store) resolveDisk(id, link string) (string, error) {
 	return filepath.Join(dir, id+extension), err
 }
 
-// ChoosePools sets the function that names the pool for a new disk. Call it before the store is used.
+// SetPoolChooser sets the function that chooses the pool for a new disk. Call it before the store is used.
 func (s *Store) ChoosePools(choose func(volume string) (pool string, err error)) {
 	s.choosePool = choose
 }
@@ -51,14 +55,15 @@ func (s *Store) ChoosePools(choose func(volume string) (pool string, err error))
 type newDisk struct {
 	*os.File
 	s             *Store
-	id, pool, dir string
-	link          string // the link that commit points at the disk; empty if the disk is the volume's entry itself
+	id, pool, dir string // the volume's ID, and the disk's pool and directory
+	link          string // path of the symbolic link that will point to the disk; empty if the disk is the volume's entry itself
 }
 
 // createDisk creates the temporary file for a volume's new disk in the chosen pool. The caller must discard the file.
 func (s *Store) createDisk(id string) (*newDisk, error) {
 	entry := s.volumeFile(id, extension)
-	if _, err := s.resolveDisk(id, entry); errors.Is(err, ErrPoolOffline) { // the volume may have data there
+	// The volume may already exist in the unreachable pool.
+	if _, err := s.resolveDisk(id, entry); errors.Is(err, ErrPoolOffline) {
 		return nil, err
 	}
 	pool, err := s.choosePool(id)
@@ -71,6 +76,8 @@ func (s *Store) createDisk(id string) (*newDisk, error) {
 	return s.createIn(pool, id, entry)
 }
 
+// createDiskInPool creates the temporary file for a volume's new disk in a pool. link is the path of the symbolic link
+// that will point to the finished disk.
 func (s *Store) createIn(pool, id, link string) (*newDisk, error) {
 	dir, err := s.poolDir(pool)
 	if err == nil && pool == DefaultPool {
@@ -82,6 +89,7 @@ func (s *Store) createIn(pool, id, link string) (*newDisk, error) {
 	return s.beginDisk(&newDisk{id: id, pool: pool, dir: dir, link: link})
 }
 
+// createTempDisk creates d's temporary file in d.dir, and returns d.
 func (s *Store) beginDisk(d *newDisk) (_ *newDisk, err error) {
 	crashpoint("create")
 	d.s = s
@@ -110,8 +118,9 @@ func (d *newDisk) commit() error {
 		return cmp.Or(err, errors.New("the pool's directory has moved"))
 	}
 
-	// A disk already at this path has no link, so it dates from before a restore or from an earlier host. Rename it
-	// instead of deleting it, because it may have the only copy of some writes.
+	// A file may already be at this path although the store has no link to it: the store was restored from a backup, or
+	// another host used the pool before. Rename that file instead of deleting it, because it may have the only copy of
+	// some writes.
 	if err := os.Rename(path, path+asideSuffix(time.Now())); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
@@ -122,7 +131,8 @@ func (d *newDisk) commit() error {
 	return commitNew(d.File, path, 0o600)
 }
 
-// removeDisk removes a disk, and then the link that points to it. It fails while the disk's pool is offline.
+// removeDisk removes a disk, and then the link that points to it. It fails while the directory of the disk's pool is
+// unreachable.
 func (s *Store) removeDisk(id, link string) error {
 	path, err := s.resolveDisk(id, link)
 	if err == nil && path != link {

@@ -14,18 +14,19 @@ import (
 	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
-// A disk moves to another pool in three steps. First, the link vol-ID.next points to the copy while it is filled.
-// Second, that link is renamed to vol-ID.qcow2, which makes the copy the volume's disk. Third, the former disk, to
-// which the link vol-ID.old points, is deleted.
+// A disk moves to another pool (a directory for disks, usually on another drive) in three steps. First, the symbolic
+// link vol-ID.next points to the copy while it is filled. Second, that link is renamed to vol-ID.qcow2, which makes the
+// copy the volume's disk. Third, the former disk, to which the link vol-ID.old points, is deleted.
 //
-// QEMU must open the copy under its final path. A disk that moves to the default pool is therefore stored in
-// pools/default, and gets a link like any other.
+// Only links are renamed, because QEMU must open the copy under its final path. A disk that moves to the default pool
+// is therefore stored in pools/default, and gets a link like any other.
 const (
-	nextExtension = ".next"
-	oldExtension  = ".old"
+	nextExtension = ".next" // of the link to the unfinished copy
+	oldExtension  = ".old"  // of the link to the former disk
 )
 
-// moveMargin is the free space that a move must leave in its destination, for the guests that run there.
+// moveMargin is how many bytes a move must leave free in its destination, so that guests with disks there can keep
+// writing.
 const moveMargin = 256 << 20
 
 // ErrChanged says that a disk was modified while Move was copying it.
@@ -56,8 +57,8 @@ func (s *Store) BeginMove(ctx context.Context, v Spec, pool string) (string, err
 	return filepath.Join(d.dir, v.ID+extension), d.commit()
 }
 
-// prepareMove checks that a move is possible, and creates the temporary file for the copy. The caller must hold the
-// volume's lock.
+// prepareMove checks that a move is possible. It returns the volume's current description and a temporary file for the
+// copy. The caller must hold the volume's lock.
 func (s *Store) prepareMove(id, pool string) (have VolumeInfo, d *newDisk, err error) {
 	if have, err = s.readVolume(id); err != nil {
 		return have, nil, err
@@ -87,7 +88,7 @@ func (s *Store) prepareMove(id, pool string) (have VolumeInfo, d *newDisk, err e
 func (s *Store) MoveTarget(id string) (path, pool string) {
 	link := s.volumeFile(id, nextExtension)
 	if pool = linkedPool(link); pool != "" {
-		path, _ = s.resolveDisk(id, link) // QEMU can have the disk open even though its pool has gone offline
+		path, _ = s.resolveDisk(id, link) // return the path even if the pool is unreachable, because QEMU may have the file open
 	}
 	return path, pool
 }
@@ -139,7 +140,8 @@ func (s *Store) deleteMoveLeftovers(id string) (err error) {
 }
 
 // Move moves a volume's disk to another pool. No guest may be using the volume. Move calls proceed repeatedly with its
-// progress, and stops if proceed returns an error. The volume is locked during the first and the last call.
+// progress, and stops if proceed returns an error. Move holds the volume's lock during the first and the last of those
+// calls.
 func (s *Store) Move(id, pool string, proceed func(percent int) error) error {
 	unlock := s.lockVolume(id)
 	if err := proceed(0); err != nil {
@@ -183,7 +185,8 @@ func (s *Store) Move(id, pool string, proceed func(percent int) error) error {
 	return s.finishMove(id)
 }
 
-// copyData copies a file and keeps its holes.
+// copyData copies a file of size bytes and keeps its holes. It reports its progress to proceed, and stops if proceed
+// returns an error.
 func copyData(to, from *os.File, size int64, proceed func(percent int) error) error {
 	const chunk = 16 << 20
 	for at := int64(0); at < size; {

@@ -10,8 +10,9 @@ import (
 	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
-// CreateFilled creates a volume by copying the whole raw disk at a URL that qemu-img can read, such as an NBD URL. The
-// disk must not be larger than the volume. An existing volume is not changed.
+// CreateFilled creates a volume by copying the whole raw disk at a URL that qemu-img can read, such as that of an NBD
+// (network block device) server. The disk must not be larger than the volume. If the volume already exists, it is not
+// changed.
 func (s *Store) CreateFilled(ctx context.Context, id, url string, sizeGiB int) error {
 	_, err := s.create(id, "", func(d *newDisk) error {
 		if err := s.tools.Fill(ctx, File{Path: d.Name()}, url, sizeGiB); err != nil {
@@ -22,21 +23,21 @@ func (s *Store) CreateFilled(ctx context.Context, id, url string, sizeGiB int) e
 	return err
 }
 
-// CreateBacked creates a volume whose backing file is a local NBD server, called its source. No data is copied, so it
-// returns at once. The volume needs the server until Complete, or QEMU's block pull job, has copied all data into the
-// volume's file. An existing volume is not changed.
+// CreateBacked creates a volume that reads the blocks it lacks from a local NBD server, called its source. No data is
+// copied, so it returns at once. The volume needs the server until Complete, or the QEMU of a running guest, has copied
+// all data into the volume's file. If the volume already exists, it is not changed.
 func (s *Store) CreateBacked(ctx context.Context, id, url string, sizeGiB int) error {
 	_, err := s.create(id, "", func(d *newDisk) error { return d.writeOverlay(url, FormatRaw, int64(sizeGiB)<<30) })
 	return err
 }
 
-// sourceExtension is the extension of the file that records a volume's source URL until all copied data is durable.
-// When a copy ends, QEMU removes the backing file from the qcow2 header first, and writes its cached cluster tables
-// later. If QEMU were killed in between, the volume would read zeros instead of data, and its header would no longer
-// name the source.
+// sourceExtension is the extension of the file that records a volume's source URL until all copied data is durable. The
+// volume's qcow2 header has the URL too, but when a copy ends, QEMU removes it there first, and only later writes the
+// tables that locate the copied data. If QEMU were killed in between, the volume would read zeros instead of data, and
+// nothing else would name the source.
 const sourceExtension = ".source"
 
-// KeepSource records a volume's source URL in a file until SyncAndForgetSource. Call it before QEMU starts copying from
+// RecordSource records a volume's source URL in a file until SyncAndForgetSource. Call it before QEMU starts copying from
 // the source.
 func (s *Store) KeepSource(id string) error {
 	defer s.lockVolume(id)()
@@ -50,8 +51,8 @@ func (s *Store) KeepSource(id string) error {
 	return atomicfile.Write(s.volumeFile(id, sourceExtension), []byte(have.Source), 0o600)
 }
 
-// SyncAndForgetSource makes the copied data durable, and then removes the record of the volume's source. QEMU must have
-// flushed its cached tables first.
+// SyncAndForgetSource makes the copied data durable, and then removes the file that records the volume's source. QEMU
+// must first have written everything that it caches to the volume's file.
 func (s *Store) SyncAndForgetSource(id string) error {
 	defer s.lockVolume(id)()
 	have, err := s.readVolume(id)
@@ -73,10 +74,11 @@ func (s *Store) SyncAndForgetSource(id string) error {
 	return forgetSource(s.volumeFile(id, extension))
 }
 
+// forgetSource removes the file that records the source of the volume whose disk is at path.
 func forgetSource(path string) error { return removeSidecar(path, sourceExtension) }
 
-// ReattachSource writes the source back into the header of a volume whose SourceDetached is set. Data that was already
-// copied is kept. No guest may be using the volume.
+// ReattachSource writes the source back into a volume's header, if QEMU removed it there before the copied data was
+// durable. Data that was already copied is kept. No guest may be using the volume.
 func (s *Store) ReattachSource(ctx context.Context, id string) error {
 	return s.reattachSource(ctx, id, "")
 }
@@ -102,7 +104,8 @@ func (s *Store) Redirect(ctx context.Context, id, url, passphrase string) error 
 		return err
 	}
 
-	// This also reattaches a detached source. The header then names the source, so the separate record can be removed.
+	// Rebase writes the URL into the header, even if QEMU had removed the old one. The file that records the old URL is
+	// then no longer needed.
 	if err := s.tools.Rebase(ctx, File{have.Path, passphrase}, url, FormatRaw); err != nil {
 		return fmt.Errorf("connect volume %s to the source of its remaining data: %w", id, err)
 	}

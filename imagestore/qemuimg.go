@@ -22,20 +22,20 @@ const nobody = 65534
 // runLimits are the resource limits of one run of qemu-img.
 type runLimits struct {
 	wall     time.Duration // elapsed time
-	cpu      time.Duration
-	fileSize int64 // largest file that it may write, in bytes
+	cpu      time.Duration // processor time
+	fileSize int64         // largest file that it may write, in bytes
 }
 
-// checkLimits are enough to check the reference counts of the largest images. They allow no writes.
+// checkLimits are enough for qemu-img check to verify the largest images. Their fileSize is 0, so they allow no writes.
 var checkLimits = runLimits{wall: 10 * time.Minute, cpu: 5 * time.Minute}
 
-// memoryLimit limits the address space of qemu-img. Its tables for a 16 TiB disk take 512 MiB.
+// memoryLimit limits the address space of qemu-img, in bytes. qemu-img needs 512 MiB for the tables of a 16 TiB disk.
 const memoryLimit = 2 << 30
 
-// checkQcow2 runs qemu-img check on an image whose header has been validated. It accepts leaked clusters (exit status
-// 3), which only waste space, and refuses every other defect.
+// checkQcow2 runs qemu-img check on an image whose header has been validated. It accepts allocated but unused parts of
+// the file (exit status 3), which only waste space, and refuses every other defect.
 func (s *Store) checkQcow2(ctx context.Context, f *os.File) error {
-	if err := f.Chmod(0o444); err != nil { // qemu-img may run as the user nobody
+	if err := f.Chmod(0o444); err != nil { // qemu-img may run as the user "nobody", who must be able to read the file
 		return err
 	}
 
@@ -77,10 +77,10 @@ func (s *Store) convert(ctx context.Context, disk *os.File, format Format) (_ *t
 	return &tempFile{out, size, hex.EncodeToString(hash.Sum(nil))}, nil
 }
 
-// convertTo runs qemu-img convert. It names both formats, so that qemu-img does not probe the file, and sets "backing"
-// to null, so that qemu-img opens no parent disk.
+// convertTo converts src from format to qcow2, and writes the result to dst. It names both formats, so that qemu-img
+// does not guess them from untrusted content, and sets "backing" to null, so that qemu-img opens no parent disk.
 func (s *Store) convertTo(ctx context.Context, src, dst *os.File, format Format) error {
-	if err := src.Chmod(0o444); err != nil { // qemu-img may run as the user nobody
+	if err := src.Chmod(0o444); err != nil { // qemu-img may run as the user "nobody", who must be able to read the file
 		return err
 	}
 	root := os.Geteuid() == 0
@@ -106,7 +106,7 @@ func (s *Store) convertTo(ctx context.Context, src, dst *os.File, format Format)
 
 	exit, isExit := errors.AsType[*exec.ExitError](err)
 	switch {
-	// ENOSPC, or EFBIG from the file size limit.
+	// The file system is full, or the output has reached b.fileSize, which is nearly all of the free space.
 	case strings.Contains(out, "No space left on device"), strings.Contains(out, "File too large"):
 		return fmt.Errorf("qemu-img convert: %w", syscall.ENOSPC)
 	case isExit && exit.ExitCode() > 0 && format != FormatRaw:

@@ -39,9 +39,9 @@ func (s *Store) ReceivedMove(volume string) (int64, error) {
 }
 
 // Receive stores a volume file that another host sends, and replaces any copy from an earlier move. image is the digest
-// of the volume's backing image, or empty. The existing copy is not touched until the whole file has arrived. The move
-// number is written last; if it is missing, the file is sent again. The caller must first replace the volume's
-// Companions.
+// of the image on which the volume is based, or empty. The existing copy is not touched until the whole file has
+// arrived. The move number is written last, so after a crash its absence shows that the file must be sent again. The
+// caller must first store the volume's other files with ReceiveCompanion.
 func (s *Store) Receive(ctx context.Context, volume, image string, move int64, in io.Reader) error {
 	return s.receiveVolume(ctx, volume, image, move, in, "")
 }
@@ -71,7 +71,7 @@ func (s *Store) receiveVolume(ctx context.Context, volume, image string, move in
 		return fmt.Errorf("volume %s: %w: the received file has the backing file %q", volume, ErrConflict, h.backingFile)
 	}
 
-	if image != "" { // the header still has the image's path on the sending host
+	if image != "" { // the file's header names the image by its path on the sending host, so rewrite that path
 		s.imagesMu.RLock()
 		defer s.imagesMu.RUnlock()
 		base, err := s.Get(image)

@@ -9,9 +9,9 @@ import (
 	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
-// Rename gives a volume's disk, UEFI variables and TPM state to the new volume ID to, and deletes its other files. It
-// can be repeated after a crash. No guest may be using either volume, and nothing else may use the old volume until
-// Rename has succeeded.
+// Rename changes a volume's ID. It keeps the disk, UEFI variables and TPM state, and deletes the volume's other files,
+// such as saved memory. It can be repeated after a crash. No guest may be using either ID, and nothing else may use the
+// old ID until Rename has succeeded.
 func (s *Store) Rename(from, to string) error {
 	if _, err := s.volumePath(from); err != nil {
 		return err
@@ -26,6 +26,8 @@ func (s *Store) Rename(from, to string) error {
 	return s.DeleteVolume(from)
 }
 
+// renameDiskAndFirmware renames a volume's UEFI variables, TPM state and disk. The disk comes last, because Rename
+// skips this step once a disk has the new ID.
 func (s *Store) renameDisk(from, to string) error {
 	defer s.lockVolume(from)()
 	have, err := s.readVolume(from)

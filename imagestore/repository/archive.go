@@ -10,10 +10,11 @@ import (
 	"strings"
 )
 
-// archivePrefix begins the name of a folder that holds the backups of an S3 bucket. Mica's servers encrypt these blobs
-// before they are stored.
+// archivePrefix begins the name of an archive folder, which holds the backups of a user's S3 bucket. Mica's servers
+// encrypt the blobs (files or objects) of such a folder before they reach this package.
 const archivePrefix = "bucket-"
 
+// checkArchiveFolder returns an error unless folder is a valid name for an archive folder.
 func validArchive(folder string) error {
 	if checkName(folder) != nil || !strings.HasPrefix(folder, archivePrefix) {
 		return fmt.Errorf("invalid archive folder %q", folder)
@@ -21,13 +22,13 @@ func validArchive(folder string) error {
 	return nil
 }
 
-// archivePath validates and returns the path of a blob in a bucket's folder. It also accepts the names of unfinished
-// writes, so that they can be deleted.
+// archivePath validates and returns the path of a blob in an archive folder. It also accepts the temporary names of
+// unfinished writes, so that those files can be deleted.
 func archivePath(folder, name string) (string, error) {
 	return folder + "/" + name, cmp.Or(validArchive(folder), checkName(strings.TrimPrefix(name, tempPrefix)))
 }
 
-// PutArchiveBlob durably stores a blob of a bucket's backup.
+// PutArchiveBlob durably stores a blob of a bucket's backup. sealed is its content, already encrypted.
 func (r *Repository) PutArchiveBlob(ctx context.Context, folder, name string, sealed []byte) error {
 	at, err := archivePath(folder, name)
 	if err != nil {
@@ -39,8 +40,8 @@ func (r *Repository) PutArchiveBlob(ctx context.Context, folder, name string, se
 	return r.blobs.Sync(ctx)
 }
 
-// ArchiveBlob reads a blob, bypassing the page cache. It reports a DamagedError only if the read fails twice while the
-// repository is reachable.
+// ArchiveBlob reads a blob of a bucket's backup, bypassing the page cache. It reports a DamagedError only if the read
+// fails twice while the repository is reachable.
 func (r *Repository) ArchiveBlob(ctx context.Context, folder, name string) ([]byte, error) {
 	at, err := archivePath(folder, name)
 	if err != nil {
@@ -64,7 +65,7 @@ func (r *Repository) ArchiveBlob(ctx context.Context, folder, name string) ([]by
 	return nil, &DamagedError{at, cause}
 }
 
-// ArchiveFolders lists the folders of all buckets.
+// ArchiveFolders lists the folders that hold backups of buckets.
 func (r *Repository) ArchiveFolders(ctx context.Context) ([]string, error) {
 	all, err := r.blobs.Folders(ctx)
 	return slices.DeleteFunc(all, func(folder string) bool { return validArchive(folder) != nil }), err
@@ -80,11 +81,12 @@ func (r *Repository) ArchiveBlobs(ctx context.Context, folder string) (names []s
 		if err != nil {
 			return nil, err
 		}
-		if ours, err := archivePath(folder, path.Base(at)); err == nil && ours == at { // a file server can add its own files
+		// Skip foreign files, such as those that a NAS adds.
+		if ours, err := archivePath(folder, path.Base(at)); err == nil && ours == at {
 			names = append(names, path.Base(at))
 		}
 	}
-	return names, r.reach(ctx) // an unmounted folder would also have looked empty
+	return names, r.reach(ctx) // an unmounted repository lists nothing, so check that it is still there
 }
 
 // DeleteArchiveBlobs deletes blobs from a bucket's folder. The folder disappears with its last blob.

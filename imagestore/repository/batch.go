@@ -11,28 +11,30 @@ import (
 	"golang.org/x/sync/errgroup"
 )
 
-// batch writes the changed blocks of one piece (a range of the disk, normally 16 GiB). A few workers read, compress and
-// encrypt the blocks. Each block is then stored by a separate goroutine, so that the store's latency does not leave the
-// processors idle.
+// batch stores the blocks that have changed since the parent snapshot, for one piece (a range of the disk, normally 16
+// GiB). A few workers read, compress and encrypt the blocks. Each block is then stored by a separate goroutine, so that
+// the storage's latency does not leave the processors idle.
 type batch struct {
 	*writer
-	pieceNumber  int64          // number of the piece
-	blockMap     *piece         // the piece's block map, which the batch updates
+	pieceNumber  int64          // position of the piece on the disk, counted from 0
+	blockMap     *piece         // says which snapshot's folder holds each block; the batch updates it
 	changes      []byte         // for each block: blockUnchanged, becomesZero or hasData
 	parentHashes map[int64]hash // hashes of the parent snapshot's blocks, by block number
 	ownNumber    uint16         // the number that stands for the new snapshot in the block map
 
-	leftovers map[int64][]leftover // reusable blocks of interrupted snapshots, by block number
+	leftovers map[int64][]leftover // blocks that interrupted snapshots already stored, by block number
 
 	mu     sync.Mutex
 	next   int64  // the first block that no worker has taken
-	done   int64  // the highest offset that was reported as progress
+	done   int64  // the highest disk offset that was reported as progress
 	hashes []byte // encoded hashes of the newly stored blocks
 }
 
+// run stores the changed blocks, and waits until all workers and their requests have ended.
 func (b *batch) run(ctx context.Context) error {
 	workers := writers
-	if b.uploaded != nil { // the blocks were uploaded earlier, so the workers wait for reads from the repository
+	// A client has uploaded the blocks, and the workers only read them back, so I/O is the limit and not the CPU.
+	if b.uploaded != nil {
 		workers = b.window.maxLimit
 	}
 
@@ -43,7 +45,8 @@ func (b *batch) run(ctx context.Context) error {
 		g.Go(func() error {
 			err := b.work(ctx, g)
 			if ctx.Err() != nil && errors.Is(err, context.Cause(ctx)) && !errors.Is(err, ErrAbsent) {
-				interrupted.Do(func() { cause = err }) // prefer the error of a failed request, which is more specific
+				// Return this only if g has no error: a failed request explains the cancellation better.
+				interrupted.Do(func() { cause = err })
 				return nil
 			}
 			return err
@@ -56,7 +59,8 @@ func (b *batch) run(ctx context.Context) error {
 	return cause
 }
 
-// nextBlock returns the next block that has to be read. On the way, it records the blocks that became zeros.
+// nextBlock returns the next block that has to be read. On the way, it marks the blocks that became zeros in the block
+// map.
 func (b *batch) nextBlock() (i int64, ok bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -72,6 +76,7 @@ func (b *batch) nextBlock() (i int64, ok bool) {
 	return 0, false
 }
 
+// work is the loop of one worker. It writes blocks until none is left, and starts their storage requests in requests.
 func (b *batch) work(ctx context.Context, requests *errgroup.Group) error {
 	buf := newBuffer()
 	defer buf.free()
@@ -92,7 +97,8 @@ func (b *batch) work(ctx context.Context, requests *errgroup.Group) error {
 	return context.Cause(ctx)
 }
 
-// writeBlock reads block i of the piece. If the block is new, it starts the request that stores it.
+// writeBlock reads block i of the piece into the buffer plain. If the block's content is not stored yet, it starts a
+// request in requests that stores it.
 func (b *batch) writeBlock(ctx context.Context, requests *errgroup.Group, i int64, plain []byte) error {
 	off := (b.pieceNumber*b.m.Span + i) * b.m.Block
 	if b.uploaded != nil && !b.uploaded.needsContent() {
@@ -149,8 +155,8 @@ func (b *batch) writeBlock(ctx context.Context, requests *errgroup.Group, i int6
 	return nil
 }
 
-// assignOwner records which snapshot's folder holds a block, and reports whether the block is new and belongs to this
-// snapshot.
+// assignOwner records in the block map which snapshot's folder holds block i, whose content is plain. It returns the
+// block's hash, and whether the block must be stored because no earlier snapshot has the same content there.
 func (b *batch) assignOwner(i int64, plain []byte) (h hash, isNew bool) {
 	if isZero(plain) {
 		b.blockMap.owner[i] = 0
@@ -174,7 +180,8 @@ func (b *batch) assignOwner(i int64, plain []byte) (h hash, isNew bool) {
 	return h, true
 }
 
-// report passes the progress to the caller. Requests finish in any order, but the reported offset never decreases.
+// reportProgress tells the Progress callback that the disk is written up to the offset end. Requests finish in any
+// order, but the reported offset never decreases.
 func (b *batch) report(end int64) {
 	if b.Progress == nil {
 		return

@@ -22,24 +22,25 @@ import (
 	"github.com/micacloud/mica/internal/base/backoff"
 )
 
-// bucketRequests is the maximum number of bulk requests in flight. At 50 ms each, they transfer 2.5 GiB of blocks a
-// second.
+// bucketRequests is the maximum number of concurrent requests to a bucket. If each carries a block of 512 KiB and takes
+// 50 ms, together they transfer 2.5 GiB a second.
 const bucketRequests = 256
 
-// Bucket stores blobs under a prefix in an S3-compatible bucket. It retries failed requests; see retry.go.
+// Bucket stores blobs (a repository's files) as objects under a prefix in an S3-compatible bucket. It retries failed
+// requests.
 type Bucket struct {
-	client    *minio.Client // makes one attempt for each call
-	objects   *minio.Client // for large objects, whose parts only the client can retry
-	host      string
+	client    *minio.Client // makes one attempt for each call; Bucket.retry repeats the call
+	objects   *minio.Client // for large objects: minio sends them in parts, and only it can retry a part
+	host      string        // host and port of the S3 endpoint
 	options   minio.Options // the options that client was created with
 	transport *transport
-	timing    retryTiming
-	answered  atomic.Bool // the store has accepted a request, so its address and the keys were right
+	timing    retryTiming // how long requests are retried
+	answered  atomic.Bool // the S3 server has accepted a request, so its address and the credentials are right
 
-	bucket            string
-	prefix            string // empty, or ending in /
-	url               string
-	deleteOldVersions bool // a delete also removes old versions; optional, because the bucket's owner may want to keep them
+	bucket            string // the bucket's name
+	prefix            string // begins every key; empty, or ending in /
+	url               string // as given to NewBucket
+	deleteOldVersions bool   // a delete also removes old versions; optional, because the bucket's owner may want to keep them
 }
 
 // NewBucket opens a bucket by a URL such as s3://bucket/prefix?endpoint=https://s3.example.org&region=eu-1. The default
@@ -111,6 +112,7 @@ func (b *Bucket) makeClients(secure bool, region string) error {
 // String returns the bucket's URL, which contains no credentials.
 func (b *Bucket) String() string { return b.url }
 
+// requests returns the maximum number of concurrent requests.
 func (b *Bucket) requests() int { return bucketRequests }
 
 // Put writes an object atomically.
@@ -118,7 +120,8 @@ func (b *Bucket) Put(ctx context.Context, name string, p []byte) error {
 	return b.put(ctx, name, p, minio.PutObjectOptions{DisableMultipart: true})
 }
 
-// Create writes an object unless it exists. In a store without conditional writes the last writer wins.
+// Create writes an object unless it exists. If the S3 server lacks conditional writes and two calls race, the last
+// writer wins.
 func (b *Bucket) Create(ctx context.Context, name string, p []byte) error {
 	if _, err := b.Get(ctx, name); !errors.Is(err, ErrNotFound) {
 		return err
@@ -145,8 +148,9 @@ func (b *Bucket) put(ctx context.Context, name string, p []byte, o minio.PutObje
 	})
 }
 
-// writeGrace is how long a canceled write still waits for its answer. A store completes a request that it has
-// received even if the client hangs up, and the object would then appear after Remove has listed the folder.
+// writeGrace is how long a canceled write still waits for its answer. An S3 server completes a request that it has
+// received even if the client hangs up. Without the wait, the object could appear after the cleanup of its folder, and
+// would never be deleted.
 const writeGrace = 5 * time.Second
 
 // withGrace returns a context that ends at the deadline of ctx, or writeGrace after ctx is canceled.
@@ -166,6 +170,7 @@ func (b *Bucket) Get(ctx context.Context, name string) ([]byte, error) {
 	return b.read(ctx, name, nil, false)
 }
 
+// read reads an object, into buf if it fits.
 func (b *Bucket) read(ctx context.Context, name string, buf []byte, _ bool) (p []byte, err error) {
 	err = b.retry(ctx, func(ctx context.Context) error {
 		body, info, _, err := minio.Core{Client: b.client}.GetObject(ctx, b.bucket, b.prefix+name, minio.GetObjectOptions{})
@@ -192,8 +197,9 @@ func (b *Bucket) List(ctx context.Context, folder string) iter.Seq2[string, erro
 	return b.list(ctx, folder+"/", "", 0)
 }
 
-// list yields the names that begin with prefix, and with a delimiter the folders too. A page that fails is
-// requested again, so no name is repeated or left out. A pageSize of 0 leaves the size to the store.
+// list yields the names that begin with prefix. With the delimiter "/", it yields each subfolder instead of the names
+// inside it. Only a failed page of results is requested again, so no name is repeated or left out. A pageSize of 0
+// leaves the size to the server.
 func (b *Bucket) list(ctx context.Context, prefix, delimiter string, pageSize int) iter.Seq2[string, error] {
 	return func(yield func(string, error) bool) {
 		for page := (minio.ListBucketV2Result{IsTruncated: true}); page.IsTruncated; {
@@ -222,7 +228,7 @@ func (b *Bucket) list(ctx context.Context, prefix, delimiter string, pageSize in
 	}
 }
 
-// pager returns a client whose requests are canceled with ctx. It is needed because minio's call for listing a single
+// listingClient returns a client whose requests are canceled with ctx. It is needed because minio's call for listing a single
 // page takes no context.
 func (b *Bucket) pager(ctx context.Context) (_ *minio.Core, err error) {
 	o := b.options
@@ -233,7 +239,7 @@ func (b *Bucket) pager(ctx context.Context) (_ *minio.Core, err error) {
 	return minio.NewCore(b.host, &o)
 }
 
-// Folders returns the snapshots' folders.
+// Folders returns the names of the top-level folders that contain objects.
 func (b *Bucket) Folders(ctx context.Context) ([]string, error) {
 	var folders []string
 	for name, err := range b.list(ctx, "", "/", 0) {
@@ -245,7 +251,8 @@ func (b *Bucket) Folders(ctx context.Context) ([]string, error) {
 		}
 	}
 
-	// Stores that keep real folders, such as SeaweedFS, still list a folder whose objects are gone.
+	// Servers that keep real directories, such as SeaweedFS, still list a folder whose objects are gone. Leave such
+	// folders out.
 	g, ctx := errgroup.WithContext(ctx)
 	g.SetLimit(bucketRequests)
 	for i, folder := range folders {

@@ -25,6 +25,7 @@ func (b *Bucket) Delete(ctx context.Context, name string) error {
 	return b.purge(ctx, b.prefix+name)
 }
 
+// deleteOne deletes an object or one of its versions. A missing object is not an error.
 func (b *Bucket) deleteOne(ctx context.Context, o objectVersion) error {
 	err := b.retry(ctx, func(ctx context.Context) error {
 		return b.client.RemoveObject(ctx, b.bucket, o.key, minio.RemoveObjectOptions{VersionID: o.id})
@@ -35,6 +36,7 @@ func (b *Bucket) deleteOne(ctx context.Context, o objectVersion) error {
 	return err
 }
 
+// deleteMany deletes up to deleteBatch objects, whose names are relative to the bucket's prefix.
 func (b *Bucket) deleteMany(ctx context.Context, names []string) error {
 	objects := make([]objectVersion, len(names))
 	for i, name := range names {
@@ -43,16 +45,17 @@ func (b *Bucket) deleteMany(ctx context.Context, names []string) error {
 	return b.deleteVersions(ctx, objects)
 }
 
-// deleteVersions deletes up to deleteBatch objects with one request. Objects whose deletion the store does not
-// confirm are deleted singly. That covers stores without DeleteObjects, failures of single keys, and outages.
+// deleteVersions deletes up to deleteBatch objects with one DeleteObjects request. Each object whose deletion the
+// server does not confirm is then deleted with its own request. That covers servers without DeleteObjects, failures of
+// single keys, and outages.
 func (b *Bucket) deleteVersions(ctx context.Context, objects []objectVersion) error {
 	left := map[objectVersion]bool{}
 	for _, o := range objects {
 		left[o] = true
 	}
 
-	// Make only three attempts, because a store without DeleteObjects may close the connection instead of returning an
-	// error.
+	// Make only three attempts. A server without DeleteObjects may close the connection instead of returning an error,
+	// which looks like an outage and would be retried for a long time.
 	attempts := 0
 	err := b.retry(ctx, func(ctx context.Context) error {
 		err := b.requestDeletes(ctx, left)
@@ -98,6 +101,7 @@ func (b *Bucket) requestDeletes(ctx context.Context, left map[objectVersion]bool
 	return err
 }
 
+// tidy frees the space of a folder's deleted objects, if the bucket keeps old versions.
 func (b *Bucket) tidy(ctx context.Context, folder string) error {
 	return b.purge(ctx, b.prefix+folder+"/")
 }
@@ -121,8 +125,10 @@ func (b *Bucket) purge(ctx context.Context, target string) error {
 	return nil
 }
 
+// errVersionsRemain stops a purge that makes no progress, because deleted versions are listed again.
 var errVersionsStay = errors.New("the object store still lists deleted versions")
 
+// purgeMatching deletes the versions for which match is true. target is a key, or a prefix that ends in a slash.
 func (b *Bucket) purgeMatching(ctx context.Context, target string, match func(minio.ObjectInfo) bool) error {
 	var after string
 	var first objectVersion
@@ -142,7 +148,7 @@ func (b *Bucket) purgeMatching(ctx context.Context, target string, match func(mi
 			return err
 		}
 
-		// The last key may have more versions, so the next listing includes it.
+		// The batch's last key may have more versions, so start the next listing after the key before it.
 		first = batch[0]
 		for _, o := range batch {
 			if o.key != batch[len(batch)-1].key {
@@ -152,7 +158,8 @@ func (b *Bucket) purgeMatching(ctx context.Context, target string, match func(mi
 	}
 }
 
-// listVersions returns the first deleteBatch matching versions whose keys follow after.
+// listVersions returns up to deleteBatch versions of the key or prefix target for which match is true. It skips the
+// keys up to and including after.
 func (b *Bucket) listVersions(ctx context.Context, target, after string, match func(minio.ObjectInfo) bool) ([]objectVersion, error) {
 	var found []objectVersion
 	options := minio.ListObjectsOptions{Prefix: target, StartAfter: after, Recursive: true, WithVersions: true}

@@ -7,17 +7,17 @@ import (
 	"time"
 )
 
-// Cache holds the most recently used blocks and manifest pieces. Several disks can share a cache. Its size also limits
-// how far they read ahead.
+// Cache holds the most recently used blocks of snapshots, and the pieces of their block maps, which say where each
+// block is stored. Several Disks can share a cache. Its size also limits how far they read ahead.
 type Cache struct {
 	max      int64
-	readOnce bool
+	readOnce bool // drop each block as soon as it has been read completely
 
 	mu      sync.Mutex
-	entries map[string]*list.Element
-	recent  list.List // the most recently used entry first
-	bytes   int64
-	readers map[*Disk]time.Time // the disks that read ahead, and when each last did
+	entries map[string]*list.Element // the elements of recent, by the name of the stored block or piece
+	recent  list.List                // of *cacheEntry, the most recently used first
+	bytes   int64                    // total size of the entries
+	readers map[*Disk]time.Time      // the disks that read ahead, and when each last did
 }
 
 // NewCache returns a cache with the given size in bytes. The most recently read block is kept even if it exceeds that
@@ -34,13 +34,14 @@ func NewReadOnceCache(bytes int64) *Cache {
 	return c
 }
 
-// content is a piece of a manifest, or a block.
+// content is what a cache entry holds: either a piece of a block map, or a block.
 type content struct {
 	piece *piece
 	block []byte
-	buf   *buffer // holds block, or is nil
+	buf   *buffer // the reusable buffer that holds block, or nil
 }
 
+// size estimates the bytes of memory that the content takes.
 func (c content) size() int64 {
 	if c.piece != nil {
 		return int64(2*len(c.piece.owner) + 64*len(c.piece.owners))
@@ -50,18 +51,19 @@ func (c content) size() int64 {
 
 type cacheEntry struct {
 	name string
-	once sync.Once // the first user loads it, and the others wait
+	once sync.Once // the first user loads the content, and the others wait
 	content
-	err error
+	err error // why the load failed
 
-	// Cache.mu guards these.
-	bytes   int64 // counted in Cache.bytes
-	users   int
-	served  int  // bytes of the block that were read
-	dropped bool // removed from the cache, but possibly still in use
+	// Cache.mu guards the remaining fields.
+	bytes   int64 // this entry's share of Cache.bytes
+	users   int   // callers of get that have not released the entry yet
+	served  int   // bytes of the block that users have read
+	dropped bool  // removed from the cache, but possibly still in use
 }
 
-// get returns an entry, and loads it if necessary. Failures are not kept. The caller must release the entry.
+// get returns the entry with the name, and calls load if it is not cached. A failed load is reported in the entry's
+// err, and is not cached. The caller must release the entry.
 func (c *Cache) get(name string, load func() (content, error)) *cacheEntry {
 	c.mu.Lock()
 	e := c.entries[name]
@@ -130,7 +132,7 @@ func (c *Cache) readAheadBudget(d *Disk) int64 {
 	defer c.mu.Unlock()
 	c.readers[d] = time.Now()
 	maps.DeleteFunc(c.readers, func(_ *Disk, last time.Time) bool { return time.Since(last) > readerIdle })
-	// Use less than half of the cache. Blocks that were just read need as much space as the read-ahead blocks, and are
-	// evicted later.
+	// Share less than half of the cache among the readers. For each block read ahead, the cache also holds a block that
+	// was just read, and it would evict the unread block first, because that one was loaded earlier.
 	return c.max * 3 / 8 / int64(len(c.readers))
 }

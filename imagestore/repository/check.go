@@ -10,26 +10,28 @@ import (
 
 // CheckOptions says how much of a snapshot to read back.
 type CheckOptions struct {
-	Snapshot string
-	// Base is a snapshot of the same lineage that was checked earlier. Blocks that it shares with Snapshot must exist,
-	// but are not read again. A base that cannot be read is ignored.
+	Snapshot string // ID of the snapshot to check
+	// Base is another snapshot of the same disk that was checked earlier, or empty. Blocks that it shares with Snapshot
+	// must exist, but are not read again. If Base cannot be read, it is ignored.
 	Base string
 	// Quick only checks that the blocks exist, without reading them.
 	Quick bool
-	// Spare is another repository with the same snapshot, or nil. Its blobs replace those that are damaged or missing.
+	// Spare is another repository with the same snapshot, or nil. Damaged or missing blobs (stored files or objects)
+	// are replaced with the copies in Spare.
 	Spare *Repository
 }
 
 // CheckResult is the result of a check that found no damage.
 type CheckResult struct {
 	Read     int64 // stored bytes of the blocks and files that were read
-	Skipped  int64 // blocks that exist and were not read
+	Skipped  int64 // number of blocks that exist and were not read
 	Repaired bool  // some blobs were replaced from CheckOptions.Spare
 }
 
-// Check reads a snapshot back: its manifest, its files and its blocks. A part that is missing or altered is a
-// DamagedError. Any other error says nothing about the snapshot. A folder is read from its disk and not from the
-// page cache. The hashes of blocks are not checked, because a restore does not need them.
+// Check reads a snapshot back: its manifest (the index of its blocks), its files and its blocks. A part that is missing
+// or altered is a DamagedError. Any other error means only that the check could not finish. Reads bypass the page
+// cache, so that they test the storage itself. The stored hashes of blocks are not checked, because a restore does not
+// need them.
 func (l *Lineage) Check(ctx context.Context, c CheckOptions) (CheckResult, error) {
 	uncached := *l
 	uncached.uncached, uncached.spare, uncached.repaired = true, c.Spare, new(atomic.Bool)
@@ -49,7 +51,7 @@ func (l *Lineage) Check(ctx context.Context, c CheckOptions) (CheckResult, error
 	}
 
 	if c.Base != "" && !c.Quick {
-		k.base, _ = l.Manifest(ctx, c.Base) // without it every block is read
+		k.base, _ = l.Manifest(ctx, c.Base) // if this fails, k.base is nil and every block is read
 	}
 	for p := range m.pieces() {
 		if !m.hasPiece(p) {
@@ -70,13 +72,14 @@ func (l *Lineage) Check(ctx context.Context, c CheckOptions) (CheckResult, error
 type checker struct {
 	*Lineage
 	options CheckOptions
-	m, base *Manifest
-	read    atomic.Int64
-	skipped int64
+	m, base *Manifest    // manifests of options.Snapshot and options.Base; base may be nil
+	read    atomic.Int64 // for CheckResult.Read
+	skipped int64        // number of blocks that exist and were not read
 }
 
-// checkPiece verifies the blocks of piece p. It only looks up a block in a listing if the check is quick, or if the
-// base has the same block.
+// checkPiece verifies the blocks of piece p, one of the fixed-size ranges into which the manifest divides the disk. If
+// the check is quick, or options.Base shares a block, that block is not read: its name only has to appear in its
+// folder's listing.
 func (k *checker) checkPiece(ctx context.Context, p int64) error {
 	x, err := k.piece(ctx, k.options.Snapshot, k.m, p)
 	if err != nil {
@@ -111,7 +114,7 @@ func (k *checker) checkPiece(ctx context.Context, p int64) error {
 		mu.Lock()
 		defer mu.Unlock()
 		k.skipped += int64(len(listed[owner]) - len(absent))
-		read = append(read, absent...) // a read distinguishes a missing block from an unmounted repository
+		read = append(read, absent...) // read unlisted blocks, to tell a missing block from an unmounted repository
 		return err
 	})
 	if err != nil {

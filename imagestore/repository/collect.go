@@ -9,15 +9,17 @@ import (
 	"sync"
 )
 
-// ErrStale says that a snapshot passed to Collect as an heir no longer exists, so the caller's list is out of date.
+// ErrStale says that one of the snapshots in Collect's argument heirs no longer exists, so the caller's list is out of
+// date.
 var ErrStale = errors.New("a dependent snapshot no longer exists: the list of dependents is out of date")
 
-// Collect deletes the data of a snapshot that no heir refers to, and reports whether the snapshot's whole folder was
-// removed. No new snapshot may use it as its parent.
+// Collect frees the space of a deleted snapshot. Later snapshots share its blocks, so it deletes only the data that
+// they do not refer to. It reports whether the snapshot's whole folder was removed. The deleted snapshot must not
+// become the parent of a new one.
 //
-// heirs lists all snapshots of the lineage that may refer to its blocks: the live snapshots, and deleted snapshots that
-// are the parent of a snapshot in progress. A snapshot created meanwhile is safe, because it inherits only blocks that
-// its parent refers to.
+// heirs lists all snapshots that may refer to its blocks: the existing snapshots of the same disk, and deleted
+// snapshots that are the parent of a snapshot in progress. A snapshot created meanwhile is safe, because it inherits
+// only blocks that its parent, an heir, refers to.
 func (l *Lineage) Collect(ctx context.Context, snapshot string, heirs []string) (gone bool, err error) {
 	if err := checkName(snapshot); err != nil {
 		return false, err
@@ -53,8 +55,8 @@ func (l *Lineage) Collect(ctx context.Context, snapshot string, heirs []string) 
 		}
 	}
 
-	// Delete the manifest's pieces and the attached files. The hashes stay, because later snapshots compare their
-	// blocks with them.
+	// Delete the snapshot's block map (/p) and its small attached files (/f). The hashes of its blocks stay, because
+	// later snapshots use them to recognize unchanged blocks.
 	for _, folder := range []string{"/p", "/f"} {
 		if err := l.deleteFolder(ctx, snapshot+folder, nil); err != nil {
 			return false, err
@@ -63,7 +65,7 @@ func (l *Lineage) Collect(ctx context.Context, snapshot string, heirs []string) 
 	return false, l.tidy(ctx, snapshot)
 }
 
-// referrers returns the manifests of the heirs that refer to blocks of a snapshot.
+// referrers returns the manifests of those heirs that refer to blocks in the snapshot's folder, by the heir's ID.
 func (l *Lineage) referrers(ctx context.Context, snapshot string, heirs []string) (map[string]*Manifest, error) {
 	var mu sync.Mutex
 	refer := map[string]*Manifest{}
@@ -81,7 +83,8 @@ func (l *Lineage) referrers(ctx context.Context, snapshot string, heirs []string
 	})
 }
 
-// referredBlocks returns the names of the snapshot's blocks in piece p that any of the manifests refers to.
+// referredBlocks returns the names of the snapshot's blocks that any manifest in refer still uses. It covers only piece
+// p, one of the fixed-size ranges of the disk.
 func (l *Lineage) referredBlocks(ctx context.Context, snapshot string, refer map[string]*Manifest, p int64) (map[string]bool, error) {
 	var mu sync.Mutex
 	keep := map[string]bool{}

@@ -11,12 +11,13 @@ type Side struct {
 // Difference is a block that may differ between two snapshots. First and Second say whether each snapshot has data in
 // the block; false means zeros.
 type Difference struct {
-	Index         int64
+	Index         int64 // the block's number on the disk
 	First, Second bool
 }
 
-// Compare returns up to limit blocks in which two snapshots differ, in ascending order and starting at the block from.
-// next is the block at which to continue, or -1 at the end. Compare reads only manifests.
+// Compare returns up to limit blocks in which two snapshots differ, in ascending order and starting at block number
+// from. next is the block at which to continue, or -1 at the end. Compare reads only the manifests, which say where
+// each block is stored, and not the blocks.
 func Compare(ctx context.Context, first, second Side, from int64, limit int) (out []Difference, next int64, err error) {
 	a, err := first.open(ctx)
 	if err != nil {
@@ -46,12 +47,12 @@ func Compare(ctx context.Context, first, second Side, from int64, limit int) (ou
 	return out, -1, nil
 }
 
-// sideReader reads a snapshot's manifest piece by piece.
+// sideReader looks up where a snapshot's blocks are stored. It loads the snapshot's block map one piece at a time.
 type sideReader struct {
 	Side
-	m  *Manifest // nil: an empty disk
-	p  *piece
-	at int64 // the number of the loaded piece
+	m  *Manifest // nil for an empty disk
+	p  *piece    // the loaded piece, or nil
+	at int64     // which piece p is
 }
 
 func (s Side) open(ctx context.Context) (*sideReader, error) {
@@ -62,6 +63,7 @@ func (s Side) open(ctx context.Context) (*sideReader, error) {
 	return &sideReader{Side: s, m: m}, err
 }
 
+// blocks returns the number of blocks of the snapshot's disk.
 func (s *sideReader) blocks() int64 {
 	if s.m == nil {
 		return 0

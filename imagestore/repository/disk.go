@@ -6,13 +6,13 @@ import (
 	"sync"
 )
 
-// Disk reads a snapshot. It reads ahead of sequential reads.
+// Disk reads a snapshot as a disk. When reads are sequential, it fetches the following blocks in advance.
 type Disk struct {
 	ctx      context.Context // used for all reads, because io.ReaderAt takes no context
-	lineage  *Lineage
+	lineage  *Lineage        // reads and decrypts the stored data
 	cache    *Cache
-	snapshot string
-	m        *Manifest
+	snapshot string    // the snapshot's ID
+	m        *Manifest // the snapshot's size and layout
 
 	mu      sync.Mutex
 	streams []*stream // runs of sequential reads, the most recently used first
@@ -31,6 +31,7 @@ func (l *Lineage) Disk(ctx context.Context, snapshot string, cache *Cache) (*Dis
 // Size returns the size of the disk in bytes.
 func (d *Disk) Size() int64 { return d.m.Size }
 
+// piece returns part p of the snapshot's block map, which says which snapshot's folder holds each block.
 func (d *Disk) piece(p int64) (*piece, error) {
 	e := d.cache.get(pieceName(d.snapshot, p), func() (content, error) {
 		x, err := d.lineage.piece(d.ctx, d.snapshot, d.m, p)
@@ -40,8 +41,8 @@ func (d *Disk) piece(p int64) (*piece, error) {
 	return e.piece, e.err
 }
 
-// block returns the cache entry for block i of the disk. The block must have data, and x must be the manifest piece
-// that covers it.
+// block returns the cache entry for block i of the disk, which the caller must release. The block must have data, and x
+// must be the piece of the block map that covers it.
 func (d *Disk) block(x *piece, i int64) *cacheEntry {
 	name := blockName(x.owners[x.owner[i%d.m.Span]-1], i/d.m.Span, i%d.m.Span)
 	return d.cache.get(name, func() (c content, err error) {

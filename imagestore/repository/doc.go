@@ -11,8 +11,8 @@ import (
 	"iter"
 )
 
-// BlockSize is the size of the blocks of new snapshots. It equals the block size of EBS's direct APIs. Each manifest
-// records the block size of its snapshot.
+// BlockSize is the size in bytes of the blocks of new snapshots. It equals the block size of AWS's API for reading and
+// writing snapshots (the EBS direct APIs). Each manifest records the block size of its snapshot.
 const BlockSize = 512 << 10
 
 // MaxSize is the size of the largest disk that can have a snapshot: 64 TiB.
@@ -33,7 +33,7 @@ type DamagedError struct {
 	Err  error
 }
 
-// Error names the part.
+// Error returns a message with the name of the damaged part and the cause.
 func (e *DamagedError) Error() string {
 	return fmt.Sprintf("%s in the repository is damaged: %v", e.Name, e.Err)
 }
@@ -47,7 +47,8 @@ func (e *DamagedError) Unwrap() error { return e.Err }
 // Methods are called concurrently. Put does not retain its slice, and the caller owns the slice that Get returns.
 type Blobs interface {
 	Put(ctx context.Context, name string, b []byte) error
-	// Create is Put for a name that may have several writers. If the blob exists, Create keeps it and returns nil.
+	// Create writes a blob that several callers may try to write at once. If the blob exists, Create keeps it and
+	// returns nil.
 	Create(ctx context.Context, name string, b []byte) error
 	Get(ctx context.Context, name string) ([]byte, error)
 	// Delete removes a blob. A missing blob is not an error.
@@ -65,13 +66,13 @@ type Blobs interface {
 // Extent is a byte range of a disk.
 type Extent struct {
 	Off, Len int64
-	Zero     bool // it reads as zeros
+	Zero     bool // the whole range reads as zeros
 }
 
 // Source is a point-in-time view of a disk, from which a snapshot is written.
 type Source interface {
 	io.ReaderAt
-	// Changes returns the extents within a range that may differ from the parent snapshot, in ascending order. Without
-	// a parent, they cover everything that is not zeros.
+	// Changes returns the extents within a range that may differ from the parent (the disk's previous snapshot), in
+	// ascending order. Without a parent, the extents cover everything that is not zeros.
 	Changes(ctx context.Context, off, length int64) ([]Extent, error)
 }

@@ -7,8 +7,10 @@ import (
 	"slices"
 )
 
-// A snapshot can carry small files that belong to its disk, such as UEFI variables. Its manifest lists their names.
+// A snapshot can carry small files that belong to its disk, such as UEFI variables. The snapshot's manifest (its index)
+// lists their names.
 
+// fileName returns the path in the repository of one of a snapshot's files.
 func fileName(snapshot, name string) string { return snapshot + "/f/" + name }
 
 // putFiles stores the files of a new snapshot, and returns their names.

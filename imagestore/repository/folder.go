@@ -19,7 +19,7 @@ import (
 // tempPrefix begins the name of a file that is still being written.
 const tempPrefix = ".tmp-"
 
-// Folder stores blobs as files in a directory, which may be on a network file system.
+// Folder stores blobs (the named parts of a repository) as files in a directory, which may be on a network file system.
 type Folder string
 
 // String is the folder's path.
@@ -32,7 +32,8 @@ func (f Folder) Put(_ context.Context, name string, b []byte) error {
 	return f.write("", name, b, os.Rename)
 }
 
-// putBeside is like Put, but fails with ErrAbsent unless the file named required exists in the folder.
+// putBeside is like Put, but fails with ErrAbsent unless the file named required exists in the folder. That prevents
+// writes into the empty mount point of a file system that is not mounted.
 func (f Folder) putBeside(required, name string, b []byte) error {
 	return f.write(required, name, b, os.Rename)
 }
@@ -47,6 +48,8 @@ func (f Folder) Create(_ context.Context, name string, b []byte) error {
 	})
 }
 
+// write writes b to a temporary file, and calls rename to give it its name. It fails with ErrAbsent if the file named
+// required is missing; an empty name requires only the folder itself.
 func (f Folder) write(required, name string, b []byte, rename func(from, to string) error) error {
 	path := f.path(name)
 	dir := filepath.Dir(path)
@@ -101,6 +104,7 @@ func (f Folder) Get(ctx context.Context, name string) ([]byte, error) {
 	return f.read(ctx, name, nil, false)
 }
 
+// read reads a blob, into buf if it fits. With uncached, it reads from the disk and not from the page cache.
 func (f Folder) read(_ context.Context, name string, buf []byte, uncached bool) (b []byte, err error) {
 	if uncached {
 		// EINVAL says that the file system has no O_DIRECT, or wants another alignment.
@@ -137,12 +141,13 @@ func readFile(path string, flag int, buf []byte, evict bool) ([]byte, error) {
 		buf = alignedBytes(pages)
 	}
 	n, err := io.ReadAtLeast(file, buf[:pages], size)
-	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) { // it was truncated meanwhile
+	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) { // the file was truncated after Stat
 		err = nil
 	}
 	return buf[:n], err
 }
 
+// isEmpty reports whether a blob exists and has no content.
 func (f Folder) isEmpty(name string) bool {
 	info, err := os.Stat(f.path(name))
 	return err == nil && info.Size() == 0
@@ -162,7 +167,7 @@ func (f Folder) Delete(_ context.Context, name string) error {
 	return nil
 }
 
-// tidy removes empty directories. A write that fails, or whose process dies, can leave them.
+// tidy removes the empty directories in a folder. A write that fails, or whose process dies, can leave them.
 func (f Folder) tidy(_ context.Context, folder string) error {
 	var dirs []string
 	err := filepath.WalkDir(f.path(folder), func(path string, d fs.DirEntry, err error) error {
@@ -206,7 +211,7 @@ func (f Folder) List(ctx context.Context, folder string) iter.Seq2[string, error
 	}
 }
 
-// Folders returns the snapshots' folders.
+// Folders returns the names of the top-level directories, except hidden ones.
 func (f Folder) Folders(context.Context) ([]string, error) {
 	entries, err := os.ReadDir(string(f))
 	if err != nil {
@@ -221,7 +226,8 @@ func (f Folder) Folders(context.Context) ([]string, error) {
 	return out, nil
 }
 
-// Sync calls syncfs once for all blocks of a snapshot, instead of fsync for each block.
+// Sync makes all completed writes durable. One syncfs call does that for all blocks of a snapshot, which is faster than
+// an fsync for each block.
 func (f Folder) Sync(context.Context) error {
 	d, err := os.Open(string(f))
 	if err != nil {

@@ -6,20 +6,22 @@ import (
 	"strings"
 )
 
-// Inbox returns a view like Shared that also lets another host write snapshots into this repository. admit is called
-// for each change to a snapshot's folder, and allows the change by calling write. room returns how many more bytes
-// other hosts may store, or false if there is no known limit.
+// Inbox returns a view of the repository through which another host can read, write and delete snapshots, but nothing
+// else. admit is called for each change to a snapshot's folder, and allows the change by calling write. room returns
+// how many more bytes other hosts may store, or false if there is no known limit.
 func (r *Repository) Inbox(admit func(folder string, write func() error) error, room func() (int64, bool)) Blobs {
 	return inbox{r.Shared(), r, admit, room}
 }
 
+// inbox is the view that Inbox returns. Its embedded Blobs is read-only, so changes go to r.
 type inbox struct {
 	Blobs
 	r     *Repository
-	admit func(folder string, write func() error) error
-	room  func() (int64, bool)
+	admit func(folder string, write func() error) error // decides whether a snapshot's folder may change
+	room  func() (int64, bool)                          // bytes that may still be stored; false if unknown
 }
 
+// writeIfAdmitted calls write if name is inside a snapshot's folder and admit allows the change.
 func (b inbox) change(name string, write func() error) error {
 	folder, _, inFolder := strings.Cut(name, "/")
 	if !inFolder || !isSnapshotPath(name) {

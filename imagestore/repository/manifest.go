@@ -8,26 +8,31 @@ import (
 	"fmt"
 )
 
-// blocksPerPiece is the number of blocks that one piece of a manifest covers: 16 GiB of a disk. It is small enough for
-// a piece to number its owners with 16 bits.
+// blocksPerPiece is the number of blocks that one piece of a snapshot's block map covers: 16 GiB of a disk. Each block
+// has one owner, the snapshot whose folder holds it, so 16 bits are enough to number a piece's owners.
 const blocksPerPiece = 1 << 15
 
 // Manifest describes a snapshot. It is written last, so a snapshot is complete exactly when its manifest exists. The
 // map of the snapshot's blocks is stored separately, in pieces.
 type Manifest struct {
-	Version int
+	Version int      // of the storage format
 	Block   int64    // bytes per block
 	Span    int64    // blocks per piece
-	Size    int64    // of the disk, in bytes
-	Owners  []string // the snapshots whose folders hold its blocks, which may include itself
-	Pieces  []byte   // one bit per piece, set if the piece is stored; the other pieces are all zeros
+	Size    int64    // size of the disk, in bytes
+	Owners  []string // the snapshots whose folders hold this snapshot's blocks, possibly including itself
+	Pieces  []byte   // one bit per piece, set if the piece is stored; the other pieces cover only blocks of zeros
 	Stored  int64    // bytes that this snapshot added to the repository
 	Data    int64    `json:",omitempty"` // bytes in the blocks that are not zeros; older releases omit it
 	Files   []string `json:",omitempty"` // names of the small files stored with the snapshot
 }
 
+// blocks returns the number of blocks of the disk.
 func (m *Manifest) blocks() int64 { return (m.Size + m.Block - 1) / m.Block }
+
+// pieces returns the number of pieces in the block map.
 func (m *Manifest) pieces() int64 { return (m.blocks() + m.Span - 1) / m.Span }
+
+// hasPiece reports whether piece p is stored. A piece whose blocks are all zeros is not.
 func (m *Manifest) hasPiece(p int64) bool {
 	return p/8 < int64(len(m.Pieces)) && m.Pieces[p/8]&(1<<(p%8)) != 0
 }
@@ -93,6 +98,8 @@ func (p *piece) dropUnusedOwners() bool {
 	return len(left) > 0
 }
 
+// encode returns the stored form of a piece: the number of owners, each owner's name after its length, and then each
+// block's owner number.
 func (p *piece) encode() []byte {
 	b := binary.LittleEndian.AppendUint16(nil, uint16(len(p.owners)))
 	for _, o := range p.owners {
@@ -130,10 +137,17 @@ func decodePiece(b []byte) (*piece, error) {
 	return p, nil
 }
 
+// blockName returns the path in the repository of block i of piece p, in the folder of the snapshot owner.
 func blockName(owner string, p, i int64) string { return fmt.Sprintf("%s/b/%04x/%04x", owner, p, i) }
-func blockFolder(owner string, p int64) string  { return fmt.Sprintf("%s/b/%04x", owner, p) }
+
+// blockFolder returns the folder of the blocks that the snapshot owner stored for piece p.
+func blockFolder(owner string, p int64) string { return fmt.Sprintf("%s/b/%04x", owner, p) }
+
+// pieceName returns the path in the repository of piece p of a snapshot's block map.
 func pieceName(snapshot string, p int64) string { return fmt.Sprintf("%s/p/%04x", snapshot, p) }
-func hashName(owner string, p int64) string     { return fmt.Sprintf("%s/h/%04x", owner, p) }
+
+// hashName returns the path in the repository of the hashes of the blocks that the snapshot owner stored for piece p.
+func hashName(owner string, p int64) string { return fmt.Sprintf("%s/h/%04x", owner, p) }
 
 // Manifest reads a snapshot's manifest.
 func (l *Lineage) Manifest(ctx context.Context, snapshot string) (*Manifest, error) {

@@ -12,11 +12,13 @@ import (
 	"strings"
 )
 
-// MirrorTo copies the given folders and the servers' saved states to another repository, and then removes every other
-// folder there except those in keep. The folders must be finished: a restarted snapshot reuses the names of its blocks,
-// and the copy would keep the blocks of the first attempt.
+// MirrorTo copies the given folders and the backups of Mica's database to the repository to. It then removes every
+// other snapshot, image or bucket folder there, except those in keep. Nothing may still be writing to the folders: a
+// restarted snapshot reuses the names of its blocks, and a copy skips names that it already has, so it would keep the
+// blocks of the first attempt.
 func (r *Repository) MirrorTo(ctx context.Context, to *Repository, folders, keep []string) error {
-	for _, some := range [][]string{folders, {statesFolder}} { // copy the states last, because a state is useless without its snapshots
+	// Copy the database backups last, because they refer to the snapshots.
+	for _, some := range [][]string{folders, {statesFolder}} {
 		if err := r.CopySome(ctx, to, some); err != nil {
 			return err
 		}
@@ -42,15 +44,16 @@ func (r *Repository) MirrorTo(ctx context.Context, to *Repository, folders, keep
 	return nil
 }
 
-// CopySome is like CopyTo, but copies only the given folders, which must be finished.
+// CopyMissing copies the blobs (files or objects) in the given folders that the repository to lacks. Nothing may still
+// be writing to the folders.
 func (r *Repository) CopySome(ctx context.Context, to *Repository, folders []string) error {
 	part := *r
 	part.blobs = someFolders{r.blobs, folders}
 	return part.CopyTo(ctx, to)
 }
 
-// CopyFolders copies finished folders to another repository, and compares every blob there with its original. It needs no key.
-// A blob that differs is deleted, so that the next call copies it again.
+// CopyAndVerify copies finished folders to another repository, and compares every blob there with its original. It
+// decrypts nothing, so it needs no key. A copy that differs is deleted, so that the next call copies the blob again.
 func (r *Repository) CopyFolders(ctx context.Context, to *Repository, folders []string) error {
 	var names []string
 	for _, folder := range folders {
@@ -73,7 +76,7 @@ func (r *Repository) CopyFolders(ctx context.Context, to *Repository, folders []
 
 	err := forEachParallel(ctx, r.window, names, func(ctx context.Context, name string) error {
 		original, err := r.blobs.Get(ctx, name)
-		if errors.Is(err, ErrNotFound) { // it belonged to a deleted snapshot
+		if errors.Is(err, ErrNotFound) { // the blob's snapshot was deleted after the listing
 			return nil
 		}
 		if err != nil {
@@ -91,9 +94,11 @@ func (r *Repository) CopyFolders(ctx context.Context, to *Repository, folders []
 	return cmp.Or(err, reachBoth(ctx, r, to))
 }
 
-// Shared returns a read-only view of the repository for other hosts. It has only the snapshots, whose blobs are encrypted.
+// Shared returns a read-only view of the repository for other hosts. It shows only the snapshots, whose blobs are
+// encrypted, and the file with the repository's ID.
 func (r *Repository) Shared() Blobs { return shared{ReadOnly(r.blobs)} }
 
+// sharedView is a view of Blobs that hides everything except snapshots and the file with the repository's ID.
 type shared struct{ Blobs }
 
 func isSnapshotPath(name string) bool { return fs.ValidPath(name) && strings.HasPrefix(name, "snap-") }
@@ -114,13 +119,13 @@ func (s shared) List(ctx context.Context, folder string) iter.Seq2[string, error
 	return s.Blobs.List(ctx, folder)
 }
 
-// isBackupFolder reports whether a folder holds a snapshot, an image or a bucket's backup, unlike lost+found for
-// example.
+// isBackupFolder reports whether a folder holds a snapshot, an image or the backup of an S3 bucket. It is false for
+// foreign folders such as lost+found.
 func isBackupFolder(folder string) bool {
 	return strings.HasPrefix(folder, "snap-") || strings.HasPrefix(folder, "image-") || strings.HasPrefix(folder, archivePrefix)
 }
 
-// HasSnapshots reports whether the repository holds any snapshot, image or bucket.
+// HasSnapshots reports whether the repository holds any snapshot. Images and backups of S3 buckets count too.
 func (r *Repository) HasSnapshots(ctx context.Context) (bool, error) {
 	folders, err := r.Snapshots(ctx)
 	return slices.ContainsFunc(folders, isBackupFolder), err
