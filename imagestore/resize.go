@@ -8,11 +8,12 @@ import (
 	"slices"
 )
 
-// qcow2Info is the output of qemu-img info, which needs no passphrase.
+// qcow2Info is the output of qemu-img info. That command works on an encrypted volume without its passphrase.
 type qcow2Info struct {
-	Size   int64 `json:"virtual-size"`
+	Size   int64 `json:"virtual-size"` // bytes that a guest sees
 	Format struct {
 		Data struct {
+			// Bitmaps are QEMU's records of changed blocks, kept for incremental backups.
 			Bitmaps []struct {
 				Name  string
 				Flags []string
@@ -21,6 +22,7 @@ type qcow2Info struct {
 	} `json:"format-specific"`
 }
 
+// inspect runs qemu-img info on a volume, even if a guest has it open.
 func (s *Store) inspect(ctx context.Context, l Location) (info qcow2Info, err error) {
 	out, err := runCommand(ctx, s.qemu, "info", "--force-share", "--output=json", "--image-opts", l.Opts())
 	err = cmp.Or(err, json.Unmarshal(out, &info))

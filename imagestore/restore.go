@@ -12,7 +12,8 @@ import (
 	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
-// The names under which a snapshot stores a volume's UEFI variables and TPM state.
+// The names under which a snapshot stores a volume's UEFI variables (the firmware's settings) and the state of its
+// virtual TPM (a security chip that holds keys).
 const (
 	FileVariables = "uefi-variables"
 	FileTPM       = "tpm"
@@ -34,13 +35,15 @@ func (s *Store) RestoreFirmware(volume string, files map[string][]byte) error {
 	return nil
 }
 
+// asideSuffix returns the suffix that SetAside appends to the names of a volume's files.
 func asideSuffix(now time.Time) string {
 	return ".before-restore-" + now.UTC().Format("20060102T150405Z")
 }
 
 // SetAside renames all stored files of a volume, and reports whether it had a disk. The new names end in
-// .before-restore-TIME. A restore from a backup calls it because a host's storage can survive the loss of the servers.
-// The old disk may be newer than the backup, so it is neither used nor deleted.
+// .before-restore-TIME. It is called before a volume is restored from a backup: after Mica's servers were lost, a host
+// may still have the volume's old disk. That disk may be newer than the backup, so it is kept for the administrator,
+// but not used.
 func (s *Store) SetAside(ctx context.Context, volume string, now time.Time) (found bool, err error) {
 	path, err := s.volumePath(volume)
 	if err != nil {
@@ -49,9 +52,10 @@ func (s *Store) SetAside(ctx context.Context, volume string, now time.Time) (fou
 
 	defer s.lockVolume(volume)()
 	suffix, renamed := asideSuffix(now), false
-	_ = s.deleteMoveLeftovers(volume) // the agent tries again when it reconciles the volume
+	_ = s.deleteMoveLeftovers(volume) // if this fails, the host agent tries again later
 	if disk, err := s.resolveDisk(volume, path); err == nil && disk != path {
-		// If this fails, or if the pool is offline, newDisk.commit renames the disk when it needs the name.
+		// The disk is in a storage pool (another directory), and path links to it. If the rename fails or the pool is
+		// offline, the old disk is renamed later, when a new disk needs its name.
 		found = os.Rename(disk, disk+suffix) == nil
 		if err := errors.Join(atomicfile.SyncDir(filepath.Dir(disk)), remove(path)); err != nil {
 			return false, err

@@ -9,8 +9,8 @@ import (
 )
 
 // Scratch returns the path of a volume's scratch file. During a backup, QEMU saves old data there before the guest
-// overwrites it, so that the backup sees a single point in time. The name is temporary, so a leftover file is removed
-// when the store is opened.
+// overwrites it, so that the backup sees a single point in time. The name has the prefix of temporary files, so a file
+// that a crash leaves behind is removed when the store is next opened.
 func (s *Store) Scratch(volume string) string {
 	disk, _ := s.resolveDisk(volume, s.volumeFile(volume, extension)) // if this fails, the backup cannot read the volume either
 	if s.sharedDir() != "" {

@@ -9,15 +9,15 @@ import (
 // Format is how a disk is laid out in a file.
 type Format string
 
-// The formats that can be imported. Any other is refused by name when it is recognised.
+// The formats that can be imported: QEMU's qcow2, a plain copy of a disk, and the formats of other hypervisors.
 const (
 	FormatQcow2 Format = "qcow2"
 	FormatRaw   Format = "raw"
-	FormatVMDK  Format = "vmdk" // one sparse or stream-optimized file
-	FormatVHD   Format = "vhd"  // fixed or dynamic
-	FormatVHDX  Format = "vhdx"
-	FormatVDI   Format = "vdi"
-	FormatISO   Format = "iso" // a raw file with the content of a CD or DVD
+	FormatVMDK  Format = "vmdk" // VMware; only disks that consist of one file
+	FormatVHD   Format = "vhd"  // Virtual PC and early Hyper-V
+	FormatVHDX  Format = "vhdx" // Hyper-V
+	FormatVDI   Format = "vdi"  // VirtualBox
+	FormatISO   Format = "iso"  // a raw file with the content of a CD or DVD
 )
 
 // Formats lists the formats that can be imported.
@@ -25,9 +25,9 @@ var Formats = []Format{FormatQcow2, FormatRaw, FormatVMDK, FormatVHD, FormatVHDX
 
 // A signature identifies a format by the bytes at an offset. A negative offset counts from the end of the file.
 type signature struct {
-	name   string
+	name   string // the format's name
 	offset int64
-	magic  string
+	magic  string // the bytes expected at offset
 }
 
 // signatures identify the disk formats that QEMU can detect (the *_probe functions in its block/*.c), and common
@@ -83,8 +83,9 @@ func sniff(r io.ReaderAt, size int64) (string, error) {
 	return "", nil
 }
 
-// formatOf detects a disk's format from its content, not its file name. A file is raw only if it matches no signature.
-// Otherwise a later format probe by QEMU could let the file's author choose which files QEMU opens.
+// formatOf detects a disk's format from its content, not its file name. A file that matches a signature is never
+// accepted as raw. If it were, QEMU might later detect the other format, whose header can name any file on the host for
+// QEMU to open.
 func formatOf(r io.ReaderAt, size int64) (Format, error) {
 	name, err := sniff(r, size)
 	switch {

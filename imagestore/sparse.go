@@ -7,8 +7,8 @@ import (
 	"os"
 )
 
-// writeSparse copies r into the empty file f, and leaves a hole for each block of zeros. The UEFI variables of an arm64 guest
-// are a file of 64 MiB, of which the firmware uses less than 1 MiB.
+// writeSparse copies r into the empty file f, and leaves a hole for each block of zeros. This saves space for a guest's
+// UEFI variables (firmware settings): on arm64 they are a file of 64 MiB, of which less than 1 MiB is used.
 func writeSparse(f *os.File, r io.Reader) error {
 	block, zeros := make([]byte, 1<<20), make([]byte, 1<<20)
 	for size := int64(0); ; {
@@ -30,7 +30,8 @@ func writeSparse(f *os.File, r io.Reader) error {
 	}
 }
 
-// replaceSparse durably replaces a file in the folder of the volumes.
+// replaceSparse durably replaces the file at path, which must be in the volumes' directory, with content. Blocks of
+// zeros become holes.
 func (s *Store) replaceSparse(path string, content []byte) error {
 	tmp, err := os.CreateTemp(s.volumeDir(), s.tempNamePrefix)
 	if err != nil {

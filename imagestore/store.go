@@ -19,22 +19,22 @@ import (
 )
 
 const (
-	extension  = ".qcow2"
-	tempPrefix = ".tmp-"
+	extension  = ".qcow2" // of images and volumes; qcow2 is QEMU's disk format
+	tempPrefix = ".tmp-"  // begins the names of files that are still being written
 )
 
 // A Store holds the images and volumes under one data directory. Its methods are safe for concurrent use. Only one
 // process can have it open at a time.
 type Store struct {
-	ceph           atomic.Pointer[cephDriver] // nil: all volumes are files
+	ceph           atomic.Pointer[cephDriver] // set if volumes are stored in a Ceph cluster; nil if they are files
 	dir            string
-	tempNamePrefix string // prefix of this host's temporary file names
-	qemu           string // the qemu-img program
-	tools          Tools
-	lock           *filelock.Lock
-	imagesMu       sync.RWMutex // write-locked while an image is deleted, so that no overlay of it is created meanwhile
+	tempNamePrefix string         // prefix of this host's temporary file names
+	qemu           string         // the qemu-img program
+	tools          Tools          // reads and changes the contents of qcow2 files
+	lock           *filelock.Lock // keeps other processes from opening the store
+	imagesMu       sync.RWMutex   // write-locked while an image is deleted, so that no volume is created from it meanwhile
 
-	choosePool func(volume string) (pool string, err error) // see ChoosePools
+	choosePool func(volume string) (pool string, err error) // returns the storage pool (a directory) for a new volume's disk
 	poolChange sync.Mutex                                   // held while a pool is added, changed or removed
 
 	// locks allows one writer for each volume. Volumes must not share a lock, because a restore holds one until it is complete.
@@ -54,6 +54,7 @@ func OpenShared(dir, host string) (*Store, error) {
 	return openAs(dir, tempPrefix+host+"-", "imagestore-"+host+".lock")
 }
 
+// openAs opens the store in dir. temp is the prefix of this host's temporary files, and lock the name of its lock file.
 func openAs(dir, temp, lock string) (*Store, error) {
 	dir, err := filepath.Abs(dir)
 	if err != nil {
@@ -63,8 +64,8 @@ func openAs(dir, temp, lock string) (*Store, error) {
 	s := &Store{dir: dir, tempNamePrefix: temp, qemu: "qemu-img"}
 	s.tools, s.choosePool = qemuTools{s}, func(string) (string, error) { return DefaultPool, nil }
 
-	// QEMU's user must be able to traverse these directories, but need not list them. Other users get no access to
-	// images; see AllowImageGroup.
+	// QEMU's user must be able to traverse these directories, but need not list them. The images' directory admits only
+	// its group, which AllowImageGroup sets to QEMU's.
 	for d, mode := range map[string]fs.FileMode{dir: 0o711, s.imageDir(): 0o710, s.volumeDir(): 0o711} {
 		if err := makeDir(d, mode); err != nil {
 			return nil, err
@@ -177,6 +178,7 @@ func linkNoReplace(old, path string) error {
 	return err
 }
 
+// commitAs implements commit and commitNew. The function name gives the file its final path.
 func commitAs(name func(old, path string) error, f *os.File, path string, mode fs.FileMode) error {
 	dir := filepath.Dir(path)
 	if err := f.Chmod(mode); err != nil {

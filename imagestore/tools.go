@@ -9,18 +9,21 @@ import (
 	"syscall"
 )
 
-// Tools reads and changes the contents of qcow2 files. The store decides which files exist, and makes them durable.
-// The real implementation runs qemu-img. Clusters in simulated time use internal/test/simqemu.
+// Tools reads and changes the contents of files in qcow2, QEMU's disk format. Such a file may name a backing file, from
+// which QEMU reads all data that the file itself lacks. The store decides which files exist, and makes them durable.
+// The real implementation runs qemu-img; tests can use the fake in internal/test/simqemu.
 type Tools interface {
-	// Check verifies all tables of an image whose header has been validated.
+	// Check verifies the tables that map an image's virtual disk to its file. The header must already be validated.
 	Check(ctx context.Context, image *os.File) error
-	// Encrypt turns an empty file into an encrypted volume that overlays an image. The image's path may be empty.
+	// Encrypt turns an empty file into an encrypted volume. image is the path of its backing file, or empty for none.
 	Encrypt(ctx context.Context, f File, image string, sizeGiB int) error
-	// Fill copies the raw disk at an NBD URL into an empty file, or into a volume that Encrypt has just created.
+	// Fill copies the raw disk at an NBD (network block device) URL into an empty file, or into a volume that Encrypt
+	// has just created.
 	Fill(ctx context.Context, f File, url string, sizeGiB int) error
 	// Rebase changes the name of a volume's backing file, and copies nothing.
 	Rebase(ctx context.Context, f File, backing string, format Format) error
-	// Flatten copies the missing data from a volume's backing file, and then removes the backing file from the header.
+	// Flatten makes a volume independent of its backing file: it copies the data that the volume lacks, and removes the
+	// reference.
 	Flatten(ctx context.Context, f File) error
 	// Resize enlarges a volume.
 	Resize(ctx context.Context, f File, sizeGiB int) error
@@ -29,7 +32,7 @@ type Tools interface {
 // File is a qcow2 file that no guest has open. Its Passphrase is empty if it is not encrypted.
 type File struct{ Path, Passphrase string }
 
-// UseTools replaces qemu-img. Call it before any other method.
+// UseTools makes the store use t instead of qemu-img. Call it before any other method.
 func (s *Store) UseTools(t Tools) { s.tools = t }
 
 // EmptyQcow2 returns the bytes of a qcow2 file without data. backing names its backing file, and may be empty.
@@ -73,7 +76,7 @@ func (q qemuTools) Fill(ctx context.Context, f File, url string, sizeGiB int) er
 	return q.run(ctx, f, "resize", "-q", "-f", "qcow2", f.Path, fmt.Sprintf("%dG", sizeGiB))
 }
 
-// fillCache returns the cache mode with which qemu-img fills a file. It prefers "none" (O_DIRECT): direct writes use
+// fillCacheMode returns the cache mode with which qemu-img fills a file. It prefers "none" (O_DIRECT): direct writes use
 // less processor time, do not evict guests' data from the page cache, and do not pile up for the final fsync. If the
 // file system refuses O_DIRECT, it returns "unsafe", which never flushes; the store syncs the file afterwards.
 func fillCache(path string) string {
@@ -109,11 +112,12 @@ func (f File) arguments() []string {
 	return []string{"--object", object, "--image-opts", image}
 }
 
+// run runs qemu-img with the file's passphrase.
 func (q qemuTools) run(ctx context.Context, f File, args ...string) error {
 	return q.s.Encrypted(f.Passphrase).qemuImg(ctx, args...)
 }
 
-// run runs one of QEMU's programs.
+// run runs a command, and adds the end of its output to any error. A full disk returns ErrNoSpace.
 func (s *Store) run(c *exec.Cmd) error {
 	out, err := c.CombinedOutput()
 	if err != nil && strings.Contains(string(out), "No space left") {

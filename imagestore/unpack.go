@@ -20,7 +20,7 @@ import (
 	"github.com/therootcompany/xz"
 )
 
-// The archive and compression formats, named as in signatures.
+// The names of the archive and compression formats that can be unpacked.
 const (
 	packedGzip  = "gzip"
 	packedXZ    = "xz"
@@ -32,21 +32,23 @@ const (
 
 // Limits on unpacking. A file that exceeds them is refused.
 const (
-	maxLayers  = 4    // nested archives and compression, such as a .vmdk.gz in an OVA in a .gz
+	maxLayers  = 4    // nested archives and compression, such as a .vmdk.gz in a tar file in a .gz
 	maxMembers = 1000 // files in an archive; an archive with more is a file system tree rather than a disk
-	// Bytes of history that an xz or zstd decoder may keep; xz -9 needs 64 MiB, zstd --ultra -22 needs 128 MiB.
+	// maxWindow is the bytes of history that an xz or zstd decoder may keep; xz -9 needs 64 MiB, zstd --ultra -22 needs
+	// 128 MiB.
 	maxWindow  = 256 << 20
 	unpackTime = time.Hour
 )
 
-// An unpacker extracts the disks from an archive or a compressed file.
+// An unpacker extracts the disks from an archive or a compressed file. One kind of archive is an OVA, a tar file with
+// an exported virtual machine: its disks, which may be split into numbered chunks, and an XML descriptor in OVF format.
 type unpacker struct {
 	s           *Store
 	ctx         context.Context
 	opt         Options
-	disks       []archiveDisk
-	skipped     []string // names of the members that are not disks
-	memberCount int      // number of members read so far
+	disks       []archiveDisk // the disks extracted so far
+	skipped     []string      // names of the members that are not disks
+	memberCount int           // number of members read so far
 
 	ovf    *descriptor // the OVA's descriptor, or nil
 	ovfErr error       // why the descriptor cannot be used
@@ -157,6 +159,7 @@ func decompress(packed string, in io.Reader) (out io.Reader, done func(), err er
 	return out, done, err
 }
 
+// unpackTar processes each file of a tar archive. layer is the number of layers around the archive.
 func (u *unpacker) tar(r *tar.Reader, layer int) error {
 	for {
 		h, err := r.Next()
@@ -212,8 +215,8 @@ func (u *unpacker) unpackMember(r io.Reader, name string, layer int) error {
 	return u.unpackStream(r, path.Base(name), layer)
 }
 
-// handleContent processes a fully unpacked stream. It saves a disk, parses a descriptor, and skips other archive
-// members.
+// handleContent processes a stream that has no more layers of packing; start is its first bytes. A disk is saved, an
+// OVF descriptor is parsed, and any other member of an archive is skipped.
 func (u *unpacker) handleContent(in io.Reader, start []byte, name string) error {
 	if u.hasRoot() && !u.isInDescriptor(name) && hasSignature(start, opticalSignatures) { // a CD that was attached to the exported machine
 		u.skipped = append(u.skipped, name)

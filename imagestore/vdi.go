@@ -7,13 +7,13 @@ import (
 
 // Constants of VirtualBox's VDI 1.1 format, from QEMU's block/vdi.c. All numbers in the file are little-endian.
 const (
-	vdiVersion = 1<<16 | 1
-	vdiDynamic = 1
-	vdiStatic  = 2
-	vdiBlock   = 1 << 20
+	vdiVersion = 1<<16 | 1 // 1.1: the major version is in the upper 16 bits
+	vdiDynamic = 1         // image type: blocks are allocated on first write
+	vdiStatic  = 2         // image type: all blocks are preallocated
+	vdiBlock   = 1 << 20   // bytes
 )
 
-// checkVDI validates the header of a VDI file, and returns the virtual size.
+// checkVDI validates the header of a VDI file, and returns the size of the disk that a guest sees.
 func checkVDI(f io.ReaderAt, size int64) (uint64, error) {
 	b, err := readHeader(f, 0, sector, FormatVDI)
 	if err != nil {
@@ -27,7 +27,7 @@ func checkVDI(f io.ReaderAt, size int64) (uint64, error) {
 	switch {
 	case version != vdiVersion:
 		return 0, refuse("version", "VDI version %d.%d is not supported, expected 1.1", version>>16, version&0xffff)
-	case anyNonzero(b[424:456]): // the UUIDs that link to a parent disk
+	case anyNonzero(b[424:456]): // UUIDs of a parent disk, of which this file would hold only the changes
 		return 0, refuseDifferencing(FormatVDI)
 	case kind != vdiDynamic && kind != vdiStatic:
 		return 0, refuse("backing file", "VDI type %d is not a standalone disk; clone it with VBoxManage clonemedium on the source machine", kind)

@@ -8,13 +8,13 @@ import (
 // Constants from Microsoft's "Virtual Hard Disk Image Format Specification" 1.0. All numbers in the file are
 // big-endian.
 const (
-	vhdMagic        = "conectix"
-	vhdDynamicMagic = "cxsparse"
-	vhdFixed        = 2
-	vhdDynamic      = 3
-	vhdDifferencing = 4
-	vhdFooter       = 512
-	vhdHeader       = 1024
+	vhdMagic        = "conectix" // begins the footer, which describes the disk
+	vhdDynamicMagic = "cxsparse" // begins the additional header of a dynamic disk
+	vhdFixed        = 2          // disk type: all data is preallocated
+	vhdDynamic      = 3          // disk type: blocks are allocated on first write
+	vhdDifferencing = 4          // disk type: only the changes from a parent disk
+	vhdFooter       = 512        // bytes
+	vhdHeader       = 1024       // bytes in a dynamic disk's header
 )
 
 // checkVHD validates a VHD file, and returns the virtual size. A fixed VHD is a raw disk with a footer, and a dynamic
@@ -54,6 +54,8 @@ func checkVHD(f io.ReaderAt, size int64) (uint64, error) {
 	return virtual, checkDynamicVHD(f, size, virtual, be.Uint64(b[16:]))
 }
 
+// checkDynamicVHD validates a dynamic VHD's header, which is at the offset at. size is the file's size, and virtual the
+// disk's.
 func checkDynamicVHD(f io.ReaderAt, size int64, virtual, at uint64) error {
 	b, err := readHeader(f, at, vhdHeader, FormatVHD)
 	if err != nil {

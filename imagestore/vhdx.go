@@ -6,24 +6,25 @@ import (
 	"io"
 )
 
-// Constants from Microsoft's [MS-VHDX] specification. All numbers in the file are little-endian. Regions and metadata
-// items are identified by GUIDs.
+// Constants from Microsoft's [MS-VHDX] specification. A VHDX file consists of regions, which a region table lists. The
+// metadata region has a second table, which lists items such as the disk's size. Regions and items are identified by
+// GUIDs. All numbers in the file are little-endian.
 const (
-	vhdxRegions      = 192 << 10 // offset of the region table; a copy follows 64 KiB later
-	vhdxTable        = 64 << 10
-	vhdxMaxEntries   = 2047
-	vhdxHasParent    = 1 << 1
-	vhdxMetadata     = "8b7ca206-4790-4b9a-b8fe-575f050f886e"
-	vhdxBlocks       = "2dc27766-f623-4200-9d64-115e9bfd4a08"
-	vhdxParameters   = "caa16737-fa36-4d43-b3b6-33f0aa44e76b"
-	vhdxVirtualSize  = "2fa54224-cd1b-4876-b211-5dbed83bf4b8"
-	vhdxSectorSize   = "8141bf1d-a96f-4709-ba47-f233a8faab5f"
-	vhdxParent       = "a8d35f2d-b30b-454d-abf7-d3d84834ab0c"
-	vhdxMaxBlock     = 256 << 20
-	vhdxRegionMagic  = "regi"
-	vhdxMetaMagic    = "metadata"
-	vhdxEntry        = 32
-	vhdxRegionHeader = 16
+	vhdxRegions      = 192 << 10                              // a copy of the table follows 64 KiB later
+	vhdxTable        = 64 << 10                               // bytes in either kind of table
+	vhdxMaxEntries   = 2047                                   // in either kind of table
+	vhdxHasParent    = 1 << 1                                 // flag: the file has only the changes from a parent disk
+	vhdxMetadata     = "8b7ca206-4790-4b9a-b8fe-575f050f886e" // region: the metadata items
+	vhdxBlocks       = "2dc27766-f623-4200-9d64-115e9bfd4a08" // region: where each block is in the file
+	vhdxParameters   = "caa16737-fa36-4d43-b3b6-33f0aa44e76b" // item: the block size and flags
+	vhdxVirtualSize  = "2fa54224-cd1b-4876-b211-5dbed83bf4b8" // item: the disk's size
+	vhdxSectorSize   = "8141bf1d-a96f-4709-ba47-f233a8faab5f" // item: the logical sector size
+	vhdxParent       = "a8d35f2d-b30b-454d-abf7-d3d84834ab0c" // item: where the parent disk is
+	vhdxMaxBlock     = 256 << 20                              // the largest block size, in bytes
+	vhdxRegionMagic  = "regi"                                 // begins the region table
+	vhdxMetaMagic    = "metadata"                             // begins the metadata table
+	vhdxEntry        = 32                                     // bytes in an entry of either table
+	vhdxRegionHeader = 16                                     // bytes before the region table's first entry
 )
 
 // vhdxItem is the position of a region or a metadata item, in bytes.

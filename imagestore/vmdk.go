@@ -9,20 +9,23 @@ import (
 )
 
 // Constants and limits of VMDK, from VMware's "Virtual Disk Format 5.0" and QEMU's block/vmdk.c. VMDK allocates space
-// in grains, which it finds through a grain directory and grain tables. A text descriptor in the file lists the disk's
-// data files and its parent.
+// in blocks called grains. Grain tables list the grains, and a grain directory lists those tables. A text descriptor in
+// the file names the disk's data files, and its parent if the file has only the changes from another disk.
 const (
-	sector              = 512
-	vmdkMagic           = "KDMV"
-	vmdkAtEnd           = ^uint64(0)  // the grain directory's offset is in a second header, at the end
+	sector              = 512         // bytes
+	vmdkMagic           = "KDMV"      // begins the header
+	vmdkAtEnd           = ^uint64(0)  // as the grain directory's offset: the real offset is in a second header, at the end
 	vmdkDescriptorBytes = 20 * sector // bytes of the descriptor that QEMU reads
 	maxVMDKText         = 1 << 20
 	maxVMDKTables       = 8 << 20 // entries of a grain directory; 16 TiB in grains of 64 KiB take 2^19
 )
 
+// vmdkHeader has the fields of a VMDK file's header that are validated.
 type vmdkHeader struct {
-	version, tableEntries                                uint32
-	capacity, grain, descriptorAt, descriptorSize, dirAt uint64 // in sectors
+	version, tableEntries uint32 // tableEntries: grains per grain table
+	// The disk's size, a grain's size, the descriptor's offset and size, and the grain directory's offset, all in
+	// sectors.
+	capacity, grain, descriptorAt, descriptorSize, dirAt uint64
 }
 
 func parseVMDKHeader(b []byte) vmdkHeader {
@@ -33,10 +36,10 @@ func parseVMDKHeader(b []byte) vmdkHeader {
 	}
 }
 
-// checkVMDK validates a VMDK that consists of one sparse file, and returns the virtual size. It must allow for three
-// behaviours of QEMU. If the header has no capacity, QEMU opens the files that the descriptor names. In a
-// stream-optimized file, QEMU uses the header at the end. And QEMU looks for a parent's name from the second sector on,
-// wherever the header puts the descriptor.
+// checkVMDK validates a VMDK that consists of one file, and returns the size of the disk that a guest sees. It must
+// check what QEMU will really read. If the header gives the size 0, QEMU opens the files that the descriptor names. In
+// a stream-optimized file (one written in a single pass), QEMU uses a second header at the end. And QEMU looks for a
+// parent's name from the second sector on, wherever the header puts the descriptor.
 func checkVMDK(f io.ReaderAt, size int64) (uint64, error) {
 	b, err := readHeader(f, 0, sector, FormatVMDK)
 	if err != nil {
@@ -78,6 +81,7 @@ func checkVMDK(f io.ReaderAt, size int64) (uint64, error) {
 	return last.capacity * sector, first.checkDescriptor(f, size)
 }
 
+// check refuses a header with invalid or unsupported values. size is the file's size.
 func (h vmdkHeader) check(size int64) error {
 	switch {
 	case h.version < 1 || h.version > 3:
@@ -97,7 +101,9 @@ func (h vmdkHeader) check(size int64) error {
 }
 
 var (
+	// vmdkExtent matches a descriptor's line that names a data file, and captures the file's type.
 	vmdkExtent = regexp.MustCompile(`(?im)^[ \t]*(?:rw|rdonly|noaccess)[ \t]+\d+[ \t]+(\w+)`)
+	// vmdkParent matches the line with the parent disk's ID, and captures the ID; ffffffff means no parent.
 	vmdkParent = regexp.MustCompile(`(?im)^[ \t]*parentCID[ \t]*=[ \t]*"?([0-9a-f]+)`)
 )
 

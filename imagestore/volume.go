@@ -14,24 +14,27 @@ import (
 	"github.com/micacloud/mica/internal/aws/ids"
 )
 
-// volumeClusterBits is qcow2's default, 64 KiB: an L2 table of one cluster maps 512 MiB.
+// volumeClusterBits is the base-2 logarithm of a volume's cluster size, the unit in which a qcow2 file allocates space.
+// 64 KiB is QEMU's default.
 const volumeClusterBits = 16
 
 // VolumeInfo describes a volume.
 type VolumeInfo struct {
 	ID string // vol-...
 	Location
-	Image          string // digest of the backing image, or empty
-	Source         string // URL of the NBD server with the data that the file may still lack; empty if the file is complete
-	SourceDetached bool   // the header no longer names Source: all data was copied, but may not be durable yet
-	VirtualSize    int64  // size in bytes of the disk that a guest sees
-	Allocated      int64  // bytes used on the host's file system
+	Image string // digest of the image from which unwritten blocks are read (the backing image), or empty
+	// URL of the NBD (network block device) server with data that the file may still lack; empty if it is complete.
+	Source         string
+	SourceDetached bool  // the file's header no longer names Source: all data was copied, but may not be durable yet
+	VirtualSize    int64 // size in bytes of the disk that a guest sees
+	Allocated      int64 // bytes used on the host's file system
 
 	staleImagePath bool // the header has an outdated path of the image, because the store's directory has moved
 }
 
-// CreateRoot creates the root volume id (vol-...) as a copy-on-write overlay of an image, and returns its path. A
-// sizeGiB of 0 means the size of the image. An existing volume is not changed.
+// CreateRoot creates the root volume id (vol-...) as an overlay of an image, and returns its path. An overlay stores
+// only the blocks that the guest writes, and reads the others from the image. A sizeGiB of 0 means the size of the
+// image. An existing volume is not changed.
 //
 // It returns ErrConflict if the existing volume has another image, ErrNotFound if the image is not in the store, and
 // ErrTooSmall if the image is larger than sizeGiB.
@@ -105,8 +108,9 @@ func (s *Store) existingPath(id, imageDigest string) (string, error) {
 	return existing.Path, err
 }
 
-// writeOverlay writes an empty qcow2 disk. Writing the header directly takes a tenth of the time of running qemu-img.
-// backing is stored as given, so a path must be absolute.
+// writeOverlay writes a qcow2 disk without data, which reads from the file or URL backing, if that is set. backing is
+// stored as given, so a path must be absolute. Writing the header directly takes a tenth of the time of running
+// qemu-img.
 func (d *newDisk) writeOverlay(backing string, format Format, size int64) error {
 	content, err := EmptyQcow2(size, backing, format)
 	if err != nil {
@@ -131,7 +135,7 @@ func (s *Store) Volumes() ([]VolumeInfo, error) {
 	for _, id := range found {
 		info, err := s.readVolume(id)
 		if errors.Is(err, ErrNotFound) {
-			continue // it was deleted meanwhile, or its pool is offline
+			continue // it was deleted meanwhile, or the storage pool with its disk is offline
 		}
 		if err != nil {
 			return nil, err
@@ -189,7 +193,7 @@ func (s *Store) DeleteEmpty(id string) (gone bool, err error) {
 	defer s.lockVolume(id)()
 	f, err := os.Open(path)
 	if errors.Is(err, fs.ErrNotExist) && linkedPool(path) != "" {
-		return true, s.removeVolume(id) // fails if the pool is offline
+		return true, s.removeVolume(id) // path is a dangling link into a storage pool; this fails if the pool is offline
 	} else if errors.Is(err, fs.ErrNotExist) {
 		return true, nil
 	}
@@ -203,8 +207,8 @@ func (s *Store) DeleteEmpty(id string) (gone bool, err error) {
 		return false, fmt.Errorf("volume %s: %w", id, err)
 	}
 
-	// An unencrypted file grows at its first write. An encrypted file also holds a LUKS header, so check its L1 table
-	// instead of its size.
+	// An unencrypted file grows at its first write, so its size tells. An encrypted file is larger from the start,
+	// because of its encryption header, so check that its table of allocated clusters is empty.
 	if h.cryptMethod != 0 {
 		if untouched, err := h.isUnwritten(f); err != nil || !untouched {
 			return false, err
@@ -215,6 +219,8 @@ func (s *Store) DeleteEmpty(id string) (gone bool, err error) {
 	return true, s.removeVolume(id)
 }
 
+// volumePath returns the path of a volume's qcow2 file. It fails if the id is malformed, or if the volumes' directory
+// is not mounted.
 func (s *Store) volumePath(id string) (string, error) {
 	if !ids.Valid(ids.Volume, id) {
 		return "", fmt.Errorf("volume %q: %w (an ID is vol- followed by hexadecimal digits)", id, ErrNotFound)
@@ -273,7 +279,8 @@ func (s *Store) readVolume(id string) (VolumeInfo, error) {
 	return info, nil
 }
 
-// volumesOf returns the ids of the volumes that overlay the image, and of those that cannot be read because their pool is offline.
+// volumesOf returns the ids of the volumes that overlay the image. It includes all volumes in offline storage pools,
+// because their image cannot be determined.
 func (s *Store) volumesOf(digest string) ([]string, error) {
 	volumes, err := s.Volumes()
 	if err != nil {

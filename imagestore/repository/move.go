@@ -10,9 +10,10 @@ import (
 	"sync"
 )
 
-// CopyTo copies the blobs that another repository lacks, without decrypting them. A later call copies the blobs added
-// since. All blocks are durable before the first manifest is written, so a snapshot that has a manifest in the copy is
-// complete, even if its blocks are in other snapshots' folders.
+// CopyTo copies the blobs (stored files) that the repository to lacks, without decrypting them. A later call copies the
+// blobs added since. A snapshot's folder has its blocks and a manifest, the blob that marks it as complete. All blocks
+// are durable before the first manifest is written, so a snapshot that has a manifest in the copy is usable, even if it
+// shares blocks from other snapshots' folders.
 func (r *Repository) CopyTo(ctx context.Context, to *Repository) error {
 	if err := reachBoth(ctx, r, to); err != nil {
 		return err
@@ -55,7 +56,7 @@ func (r *Repository) CopyTo(ctx context.Context, to *Repository) error {
 	return r.syncCopy(ctx, to)
 }
 
-// syncCopy makes the copied blobs durable, and fails if either folder was unmounted meanwhile.
+// syncCopy makes the copied blobs durable, and fails if either repository was unmounted meanwhile.
 func (r *Repository) syncCopy(ctx context.Context, to *Repository) error {
 	if err := to.blobs.Sync(ctx); err != nil {
 		return err
@@ -89,14 +90,14 @@ func (r *Repository) completeSnapshots(ctx context.Context, folders []string) (m
 	})
 }
 
-// missingIn returns the names in a folder that the other repository lacks.
+// missingIn returns the names of the blobs in a folder that r has and to lacks.
 func (r *Repository) missingIn(ctx context.Context, to *Repository, folder string) (names []string, err error) {
 	have := map[string]bool{}
 	for name, err := range to.blobs.List(ctx, folder) {
 		if err != nil {
 			return nil, err
 		}
-		// A power cut before the sync of an earlier copy can leave empty files.
+		// An empty file counts as missing: a power cut before the sync of an earlier copy can leave one.
 		f, isFolder := to.blobs.(interface{ isEmpty(name string) bool })
 		have[name] = !isFolder || !f.isEmpty(name)
 	}

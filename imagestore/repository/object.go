@@ -15,8 +15,8 @@ import (
 	"github.com/minio/minio-go/v7"
 )
 
-// Objects stores files in a bucket or a folder under names that users choose, for imports and exports. The files may be
-// large. A name that leads outside the location returns ErrNotFound.
+// Objects stores files in an S3 bucket or a folder under names that users choose, for imports and exports. The files
+// may be large. A name that leads outside the folder, such as ../x, returns ErrNotFound.
 type Objects interface {
 	// OpenObject returns an object and its size.
 	OpenObject(ctx context.Context, name string) (io.ReadCloser, int64, error)
@@ -66,8 +66,8 @@ func (b *Bucket) DeleteObject(ctx context.Context, name string) error {
 	return b.deleteOne(ctx, objectVersion{key: b.prefix + name})
 }
 
-// openRoot opens the folder as an os.Root, so that no name or symbolic link can lead outside it. It also returns the
-// name as a local path.
+// openRoot opens the folder as an os.Root, so that no name or symbolic link can lead outside it. It also returns name
+// as a path relative to the folder.
 func (f Folder) openRoot(name string) (*os.Root, string, error) {
 	name = filepath.FromSlash(strings.TrimPrefix(name, "/"))
 	if !filepath.IsLocal(name) {

@@ -14,11 +14,13 @@ const ownerFile = "mica-owner.json"
 // ErrForeign says that another cloud owns the repository.
 var ErrForeign = errors.New("another cloud owns the repository")
 
+// ownership is the content of ownerFile.
 type ownership struct {
-	Owner string `json:"owner"`
+	Owner string `json:"owner"` // the cloud's id
 }
 
-// Owner returns the id of the cloud that owns the repository. It is empty if the owner file is missing or unreadable.
+// Owner returns the id of the cloud that owns the repository. It is empty if the owner file is missing or is not valid
+// JSON.
 func (r *Repository) Owner(ctx context.Context) (string, error) {
 	b, err := r.blobs.Get(ctx, ownerFile)
 	if errors.Is(err, ErrNotFound) {
@@ -31,7 +33,8 @@ func (r *Repository) Owner(ctx context.Context) (string, error) {
 	return o.Owner, nil
 }
 
-// OwnedBy fails with ErrForeign if the repository has an owner that is not one of the given clouds.
+// CheckOwner returns nil if one of clouds owns the repository, and ErrForeign if another cloud does. A repository
+// without an owner is an error too, unless clouds contains "".
 func (r *Repository) OwnedBy(ctx context.Context, clouds ...string) error {
 	owner, err := r.Owner(ctx)
 	for _, c := range clouds {

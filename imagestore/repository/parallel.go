@@ -13,13 +13,13 @@ import (
 const (
 	// defaultRequests is the maximum number of requests in flight to a store that sets no limit, such as a folder.
 	defaultRequests = 16
-	minRequests     = 4
-	initialRequests = 64
-	// slowRequest is how long a request may take, with its retries, before fewer are sent at once.
+	minRequests     = 4  // slow requests never lower the limit below this
+	initialRequests = 64 // the limit before any request has been timed
+	// slowRequest is how long a request may take, with its retries, before the limit on parallel requests is lowered.
 	slowRequest = 2 * time.Second
 )
 
-// requestsOf returns how many requests at once a store needs to reach its full speed.
+// maxRequestsOf returns how many parallel requests a store needs to reach its full speed.
 func requestsOf(b Blobs) int {
 	if p, ok := b.(interface{ requests() int }); ok {
 		return p.requests()
@@ -27,18 +27,19 @@ func requestsOf(b Blobs) int {
 	return defaultRequests
 }
 
-// window limits the bulk requests that are in flight to one repository, and with them the memory that they hold.
-// The limit grows with each quick request and shrinks with each slow one, so that a distant store is kept busy and
-// a slow link or a store that throttles is not flooded. Waiters are served in order.
+// window is a semaphore that limits the parallel requests to one repository, and with them the memory that they use.
+// Each request takes one slot. The number of slots grows with each quick request and shrinks with each slow one, so
+// that a distant store is kept busy, and a slow link or a store that throttles is not flooded. Waiters are served in
+// order.
 //
-// The holder of a slot must not wait for another slot.
+// The holder of a slot must not wait for another slot, or it may deadlock.
 type window struct {
 	maxLimit int // upper bound for limit
 
 	mu      sync.Mutex
-	limit   int // number of slots
-	used    int
-	waiters []chan struct{}
+	limit   int             // number of slots
+	used    int             // number of slots that are taken
+	waiters []chan struct{} // one for each waiting acquire; closed when it gets a slot
 }
 
 func newWindow(most int) *window { return &window{maxLimit: most, limit: min(most, initialRequests)} }
@@ -82,6 +83,7 @@ func (w *window) acquire(ctx context.Context) (release func(), err error) {
 	return nil, context.Cause(ctx)
 }
 
+// release frees a slot, and adjusts the number of slots by how long the request took.
 func (w *window) release(took time.Duration) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -94,6 +96,7 @@ func (w *window) release(took time.Duration) {
 	w.grant()
 }
 
+// grant gives the free slots to the longest waiters. The caller holds w.mu.
 func (w *window) grant() {
 	for w.used < w.limit && len(w.waiters) > 0 {
 		close(w.waiters[0])

@@ -3,8 +3,8 @@ package repository
 import "slices"
 
 const (
-	// maxStreams is how many runs of sequential reads are tracked for a disk. With several, a guest's own reads do not
-	// disturb the read-ahead for QEMU's background copy.
+	// maxStreams is how many runs of sequential reads are tracked for a disk. While QEMU copies a disk in the
+	// background, the guest reads it too, and must not disturb the read-ahead for that copy.
 	maxStreams = 8
 	// reorderBlocks is how far out of order, in blocks, the parallel requests of one sequential reader may arrive.
 	reorderBlocks = 32
@@ -71,8 +71,9 @@ func (d *Disk) fill(s *stream) {
 	}
 }
 
-// readAhead starts to load the first block with data at or after from. If the rest of that manifest piece has no data,
-// it advances the stream to the next piece.
+// readAhead starts to load the first block with data at or after from. It searches only one piece, the range of the
+// disk that one stored block map covers. If the rest of that piece has no data, it advances the stream to the next
+// piece.
 func (d *Disk) readAhead(s *stream, from int64) error {
 	p := from / d.m.Span
 	skip := -1
@@ -91,8 +92,8 @@ func (d *Disk) readAhead(s *stream, from int64) error {
 		return nil
 	}
 
-	// Get a request slot before the block enters the cache. A guest that reads the block then never waits in the queue
-	// for slots.
+	// Wait until the limit on parallel requests allows another one, and only then announce the block in the cache. A
+	// guest's read waits for an announced block, and must not wait for that limit too.
 	release, err := d.lineage.window.acquire(d.ctx)
 	if err != nil {
 		return err

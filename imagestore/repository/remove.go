@@ -7,7 +7,7 @@ import (
 	"golang.org/x/sync/errgroup"
 )
 
-// deleteBatches is how many batches of names are deleted at once.
+// parallelDeleteBatches is how many batches of blobs are deleted at the same time.
 const deleteBatches = 4
 
 // Remove deletes a snapshot's whole folder. No other snapshot may refer to its blocks. Remove writes nothing, so it
@@ -20,7 +20,8 @@ func (r *Repository) Remove(ctx context.Context, snapshot string) error {
 		return err
 	}
 
-	// Delete the manifest first, so that a partly deleted folder is never taken for a snapshot.
+	// The manifest marks a snapshot as complete. Delete it first, so that a partly deleted folder is never taken for a
+	// snapshot.
 	if err := r.blobs.Delete(ctx, snapshot+"/manifest"); err != nil {
 		return err
 	}
@@ -30,10 +31,11 @@ func (r *Repository) Remove(ctx context.Context, snapshot string) error {
 	if err := r.tidy(ctx, snapshot); err != nil {
 		return err
 	}
-	return r.reach(ctx) // an unmounted folder would also have looked empty
+	return r.reach(ctx) // if the repository was unmounted meanwhile, the deletions did nothing
 }
 
-// deleteFolder deletes the blobs in a folder, except those to keep. It deletes while it lists.
+// deleteFolder deletes the blobs in a folder, except those named in keep. It starts deleting before the listing is
+// complete.
 func (r *Repository) deleteFolder(ctx context.Context, folder string, keep map[string]bool) error {
 	g, ctx := errgroup.WithContext(ctx)
 	g.SetLimit(deleteBatches)
@@ -71,7 +73,8 @@ func (r *Repository) deleteNames(ctx context.Context, names []string) error {
 	return forEachParallel(ctx, r.window, names, r.blobs.Delete)
 }
 
-// tidy removes the leftovers of deleted blobs that List does not show: empty directories, or old versions.
+// tidy removes what deleting a folder's blobs leaves behind: empty directories in a file system, or old object versions
+// in an S3 bucket.
 func (r *Repository) tidy(ctx context.Context, folder string) error {
 	if b, ok := r.blobs.(interface {
 		tidy(ctx context.Context, folder string) error

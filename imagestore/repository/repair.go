@@ -5,16 +5,16 @@ import (
 	"errors"
 )
 
-// Guarded returns a view of the repository that calls admit before each write. If admit returns an error, the write
-// fails with that error.
+// WithWriteCheck returns a view of the repository that calls admit before each write. If admit returns an error, the
+// write fails with that error.
 func (r *Repository) Guarded(admit func() error) *Repository {
 	guarded := *r
 	guarded.admit = admit
 	return &guarded
 }
 
-// repair replaces a damaged blob with the copy in the spare repository, and reads it back. If both copies are damaged,
-// it returns damage, the original error.
+// repair replaces a damaged blob with its copy in l.spare, a second repository with the same snapshots. It returns the
+// blob's content, decrypted but still compressed. If both copies are damaged, it returns damage, the original error.
 func (l *Lineage) repair(ctx context.Context, name string, buf []byte, damage error) ([]byte, error) {
 	other := Lineage{Repository: l.spare, aead: l.aead}
 	compressed, err := other.decrypt(ctx, name, nil, true)

@@ -25,16 +25,18 @@ const markerFile = "mica-repository.json"
 // formatVersion is the newest storage format that this code can read, and the format that it writes.
 const formatVersion = 1
 
-// Repository is a folder or a bucket that stores snapshots.
+// Repository is a folder or an S3 bucket that stores snapshots of disks. Each of its files or objects is called a blob.
 type Repository struct {
-	ID     string // random; two hosts that read the same ID are using the same repository
-	blobs  Blobs
-	window *window
+	ID     string  // random; two hosts that read the same ID are using the same repository
+	blobs  Blobs   // the folder or bucket
+	window *window // limits the parallel requests to blobs
 	enc    *zstd.Encoder
 	dec    *zstd.Decoder
-	admit  func() error // see Guarded; may be nil
+	admit  func() error // called before each write, which fails if it returns an error; may be nil
 
-	block, span int64 // bytes per block and blocks per manifest piece, for snapshots without a parent
+	// block is the bytes per block. span is the blocks per piece, a range of the disk whose list of blocks is stored as
+	// one blob. Both apply to new snapshots without a parent; others use their parent's values.
+	block, span int64
 }
 
 // At returns the storage at a location, which is a bucket's URL or a folder's absolute path.
@@ -51,8 +53,9 @@ func At(location string) (Blobs, error) {
 	return Folder(filepath.Clean(location)), nil
 }
 
-// Open opens a repository, and creates it if necessary. known is the repository's ID if it was opened before. In that
-// case Open never creates a repository, because an empty folder may be a mount point with nothing mounted.
+// Open opens a repository, and creates it if necessary. known is the repository's ID if it was opened before, or else
+// empty. With a known ID, Open never creates a repository, because an empty folder may be a mount point with nothing
+// mounted.
 func Open(ctx context.Context, blobs Blobs, known string) (*Repository, error) {
 	id, err := readID(ctx, blobs)
 	_, isFolder := blobs.(Folder) // a missing folder is created, but a missing bucket is not
@@ -74,7 +77,7 @@ func Open(ctx context.Context, blobs Blobs, known string) (*Repository, error) {
 	enc, _ := zstd.NewWriter(nil, zstd.WithEncoderLevel(zstd.SpeedFastest), zstd.WithEncoderConcurrency(writers), zstd.WithLowerEncoderMem(true),
 		zstd.WithNoEntropyCompression(true), zstd.WithEncoderCRC(false))
 	dec, _ := zstd.NewReader(nil, zstd.WithDecoderConcurrency(writers), zstd.WithDecoderMaxMemory(64<<20),
-		zstd.IgnoreChecksum(true)) // GCM has authenticated the data
+		zstd.IgnoreChecksum(true)) // decryption with AES-GCM already detects damaged data
 	return &Repository{ID: id, blobs: blobs, window: newWindow(requestsOf(blobs)), enc: enc, dec: dec, block: BlockSize, span: blocksPerPiece}, nil
 }
 
@@ -133,7 +136,8 @@ func readID(ctx context.Context, blobs Blobs) (string, error) {
 // Reach checks that the repository is reachable and still has the same ID. It retries a bucket only briefly.
 func (r *Repository) Reach(ctx context.Context) error { return r.reach(WithShortRetries(ctx)) }
 
-// reach is Reach as a step of a longer operation: it retries a bucket as long as any other request does.
+// checkReachable is like Reach, but retries a bucket for as long as any other request. It is for use within longer
+// operations.
 func (r *Repository) reach(ctx context.Context) error {
 	switch id, err := readID(ctx, r.blobs); {
 	case errors.Is(err, ErrNotFound):
@@ -156,12 +160,12 @@ func (r *Repository) Snapshots(ctx context.Context) ([]string, error) { return r
 // encrypts those blocks.
 type Lineage struct {
 	*Repository
-	aead   cipher.AEAD
-	hasher hasher
+	aead   cipher.AEAD // encrypts and authenticates the blobs
+	hasher hasher      // hashes blocks, so that snapshots can be compared without reading them
 
-	uncached bool        // reads bypass the page cache
-	spare    *Repository // see CheckOptions.Spare
-	repaired *atomic.Bool
+	uncached bool         // reads bypass the page cache
+	spare    *Repository  // a second repository whose blobs replace damaged ones; may be nil
+	repaired *atomic.Bool // set once a blob has been replaced from spare
 }
 
 // Lineage returns the lineage whose blobs are encrypted with a 32-byte key.

@@ -11,9 +11,12 @@ import (
 	"github.com/micacloud/mica/internal/base/backoff"
 )
 
-// An interrupted write leaves a folder without a manifest. Its checkpoints list the hashes of the blocks that were
-// durable. A later snapshot still reads all changed blocks of the disk, but refers to a block in that folder instead of
-// storing it again if the hashes match.
+// A snapshot's folder holds its blocks and, once it is complete, a manifest. While it is written, checkpoint files list
+// the hashes of the blocks that are already durable. After an interruption, the next snapshot still reads all changed
+// blocks of the disk, but refers to a block in the old folder instead of storing it again if the hashes match.
+//
+// The disk is handled in pieces, ranges of blocks that are numbered by p. A hash record is a block's number within its
+// piece, and its hash.
 
 // Checkpoints are frequent at first, so that even a short attempt makes progress. They then become rarer, because each
 // syncs a file system.
@@ -22,15 +25,17 @@ const (
 	longestCheckpointGap = 30 * time.Second
 )
 
+// checkpointFolder returns the folder with the checkpoints for piece p of the snapshot named owner.
 func checkpointFolder(owner string, p int64) string { return fmt.Sprintf("%s/c/%04x", owner, p) }
 
 // acceptedBlocks collects the blocks that the store has accepted since the last checkpoint.
 type acceptedBlocks struct {
 	mu      sync.Mutex
-	records map[int64][]byte // encoded block hashes, by piece number
-	bytes   int64
+	records map[int64][]byte // hash records, by piece number
+	bytes   int64            // total size of the blocks
 }
 
+// add notes that a block of piece p was stored, with its hash and size.
 func (a *acceptedBlocks) add(p, block int64, h hash, bytes int) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -41,6 +46,7 @@ func (a *acceptedBlocks) add(p, block int64, h hash, bytes int) {
 	a.bytes += int64(bytes)
 }
 
+// take returns the collected hash records and their blocks' total size, and empties the collection.
 func (a *acceptedBlocks) take() (records map[int64][]byte, bytes int64) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -65,7 +71,8 @@ func (w *writer) withCheckpoints(ctx context.Context, write func(context.Context
 	err := write(writing)
 	stop()
 
-	// Linux reports a failed write-back only once, so the snapshot's own sync could succeed after a checkpoint's has failed.
+	// Report a failed checkpoint. Linux reports a failed write to disk to only one sync, so the snapshot's final sync
+	// could succeed although data was lost.
 	if failed := <-ended; failed != nil && ctx.Err() == nil && !errors.Is(err, ErrFull) {
 		return failed
 	}
@@ -117,13 +124,14 @@ func (l *Lineage) checkpointRecords(ctx context.Context, snapshot string, p int6
 	return records, nil
 }
 
-// A leftover is a durable block in the folder of an interrupted snapshot.
+// A reusableBlock is a durable block in the folder of an interrupted snapshot.
 type leftover struct {
-	owner string
+	owner string // the name of that snapshot
 	hash  hash
 }
 
-// leftovers returns the reusable blocks of a piece from the snapshots in WriteOptions.Reuses, by block number.
+// reusableBlocks returns the durable blocks of piece p in the interrupted snapshots that w.Reuses lists, by block
+// number.
 func (w *writer) leftovers(ctx context.Context, p int64) (map[int64][]leftover, error) {
 	found := map[int64][]leftover{}
 	for _, owner := range w.Reuses {
@@ -151,11 +159,12 @@ func (w *writer) leftovers(ctx context.Context, p int64) (map[int64][]leftover, 
 	return found, nil
 }
 
-// durableRecords returns the hashes of a snapshot's own blocks that are known to have been synced.
+// durableRecords returns the hash records of the blocks of piece p that are known to have been synced in the folder of
+// the snapshot named owner.
 func (w *writer) durableRecords(ctx context.Context, owner string, p int64) ([]byte, error) {
 	_, err := w.Manifest(ctx, owner)
 	switch {
-	case err == nil: // this snapshot is complete; the attempt was interrupted at another volume of the same replica
+	case err == nil: // this snapshot is complete; the interruption hit another volume that was being copied with it
 		return w.hashRecords(ctx, owner, p)
 	case errors.Is(err, ErrNotFound), isErrorType[*DamagedError](err):
 		return w.checkpointRecords(ctx, owner, p)
@@ -163,9 +172,9 @@ func (w *writer) durableRecords(ctx context.Context, owner string, p int64) ([]b
 	return nil, err
 }
 
-// Measure estimates the size of a snapshot without a parent. data is its size in bytes, and missing is the part for
-// which no snapshot in n.Reuses has a block at the same offset. Both are sizes before compression. Measure reads no
-// disk data, and writes nothing.
+// Measure estimates how much a snapshot without a parent would have to store. data is the bytes in all blocks that have
+// data, and missing is the part for which no interrupted snapshot in n.Reuses has a block at the same offset. Both are
+// sizes before compression. Measure reads no disk data, and writes nothing.
 func (l *Lineage) Measure(ctx context.Context, n WriteOptions, disk Source) (data, missing int64, err error) {
 	m := &Manifest{Block: l.block, Span: l.span, Size: n.Size}
 	w := &writer{Lineage: l, WriteOptions: n, disk: disk, m: m}
@@ -192,7 +201,8 @@ func (l *Lineage) Measure(ctx context.Context, n WriteOptions, disk Source) (dat
 	return data, missing, nil
 }
 
-// leftoversFor is leftovers, but makes no request for a piece without new data.
+// reusableBlocksFor is like reusableBlocks, but makes no request if no block has new data. todo says how each block of
+// the piece has changed.
 func (w *writer) leftoversFor(ctx context.Context, p int64, todo []byte) (map[int64][]leftover, error) {
 	if !slices.Contains(todo, hasData) {
 		return nil, nil

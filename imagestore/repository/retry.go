@@ -22,10 +22,10 @@ import (
 // retryTiming says how requests to a bucket are retried.
 type retryTiming struct {
 	timeout      time.Duration // how long a request is retried
-	shortTimeout time.Duration // used instead before the store's first response, and under WithShortRetries
-	firstPause   time.Duration // doubles with each attempt
-	longestPause time.Duration
-	stall        time.Duration // an attempt is abandoned when no byte moves for this long; doubles each time
+	shortTimeout time.Duration // replaces timeout until the bucket has answered once, and under WithShortRetries
+	firstPause   time.Duration // the wait before the first retry; doubles with each attempt
+	longestPause time.Duration // the limit of that doubling
+	stall        time.Duration // an attempt is abandoned when no byte moves for this long; grows after a stall
 }
 
 var defaultTiming = retryTiming{
@@ -34,6 +34,7 @@ var defaultTiming = retryTiming{
 	stall: 20 * time.Second,
 }
 
+// shortRetriesKey is the context key that WithShortRetries sets.
 type shortRetriesKey struct{}
 
 // WithShortRetries returns a context under which a request to a bucket is retried for 15 seconds instead of five
@@ -57,7 +58,7 @@ func (b *Bucket) retry(ctx context.Context, request func(context.Context) error)
 			break
 		}
 
-		// If the URL names no region, an error response can tell the client the right region, so retry once.
+		// If the URL names no region, the S3 client learns it from the first error response, so retry once.
 		learned := last == nil && b.options.Region == "" && s3Error(err).Region != ""
 		if !learned && !b.temporary(err) {
 			return b.translateError(err)
@@ -78,6 +79,7 @@ func (b *Bucket) retry(ctx context.Context, request func(context.Context) error)
 	return b.interrupted(ctx, last)
 }
 
+// retryTimeout returns how long a request under ctx is retried.
 func (b *Bucket) retryTimeout(ctx context.Context) time.Duration {
 	if !b.answered.Load() || ctx.Value(shortRetriesKey{}) != nil {
 		return b.timing.shortTimeout
@@ -85,8 +87,9 @@ func (b *Bucket) retryTimeout(ctx context.Context) time.Duration {
 	return b.timing.timeout
 }
 
-// interrupted returns the error for a request whose context ended. If the request itself had not failed, it reports the
-// bucket's latest failure, because any of many parallel requests may be the first to return.
+// interruptedError returns the error for a request whose context ended. last is that request's last failure. If it is
+// nil, the latest failure of any request to the bucket is reported, so that the cause of an outage is named whichever
+// of many parallel requests returns first.
 func (b *Bucket) interrupted(ctx context.Context, last error) error {
 	last = cmp.Or(last, b.transport.lastFailure())
 	switch {
@@ -110,6 +113,7 @@ var temporaryCodes = []string{
 	"IncompleteBody", "InternalError", "OperationAborted", "ConditionalRequestConflict",
 }
 
+// temporaryStatus reports whether a request that got this HTTP status is worth retrying.
 func temporaryStatus(status int) bool {
 	switch status {
 	case http.StatusNotImplemented, http.StatusHTTPVersionNotSupported, http.StatusInsufficientStorage:
@@ -128,7 +132,7 @@ func (b *Bucket) temporary(err error) bool {
 	case isErrorType[*tls.CertificateVerificationError](err), isErrorType[tls.RecordHeaderError](err), errors.Is(err, http.ErrSchemeMismatch):
 		return false
 	case op != nil && slices.Contains([]string{"dial", "proxyconnect", "remote error"}, op.Op), isErrorType[*xml.SyntaxError](err):
-		// A store that has answered before is restarting. Otherwise the address is probably wrong.
+		// If the store has answered before, it is probably restarting. If it never has, the address is probably wrong.
 		return b.answered.Load()
 	}
 	return isErrorType[net.Error](err) || errors.Is(err, errStalled) || errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, io.EOF)
@@ -139,6 +143,7 @@ func isErrorType[E error](err error) bool {
 	return ok
 }
 
+// isFull reports whether a response says that the bucket is out of space or over its quota.
 func isFull(r minio.ErrorResponse) bool {
 	return r.StatusCode == http.StatusInsufficientStorage ||
 		slices.Contains([]string{"XMinioStorageFull", "QuotaExceeded", "XMinioAdminBucketQuotaExceeded"}, r.Code)

@@ -9,16 +9,17 @@ import (
 	"syscall"
 )
 
-// seal compresses and encrypts a blob, in buf if it fits. The name is authenticated too, so that one blob cannot be
-// substituted for another.
+// seal compresses and encrypts a blob (a file of the repository), in buf if it fits. The name is authenticated too, so
+// that one blob cannot be substituted for another.
 func (l *Lineage) seal(name string, plain, buf []byte) []byte {
 	return l.encrypt(name, l.enc.EncodeAll(plain, l.nonce(buf)))
 }
 
-// sealUncompressed is like seal, but writes a zstd frame of uncompressed blocks (RFC 8878, 3.1.1), which every release
-// can read. A skippable frame (3.1.2) pads the blob to whole pages, so that a folder can write it with O_DIRECT.
+// sealUncompressed is like seal, but does not compress. It wraps the data in a zstd frame of raw blocks (RFC 8878,
+// 3.1.1), so that readers need no special case. A skippable frame (3.1.2) pads the blob to whole memory pages, as
+// writing a file with O_DIRECT requires.
 func (l *Lineage) sealUncompressed(name string, plain, buf []byte) []byte {
-	const header = "\x28\xb5\x2f\xfd\xa0" // the magic number; a single segment, whose size follows in four bytes
+	const header = "\x28\xb5\x2f\xfd\xa0" // zstd's magic number, and flags that say that a four-byte content size follows
 	b := binary.LittleEndian.AppendUint32(append(l.nonce(buf), header...), uint32(len(plain)))
 	for len(plain) > 0 {
 		n := min(len(plain), 128<<10)
@@ -36,7 +37,8 @@ func (l *Lineage) sealUncompressed(name string, plain, buf []byte) []byte {
 	return l.encrypt(name, append(b, zeros[:padding]...))
 }
 
-// nonce writes a random nonce at the start of buf, and returns it. Every sealed blob begins with its nonce.
+// writeNonce writes a random nonce at the start of buf, and returns that part of buf. Every sealed blob begins with its
+// nonce.
 func (l *Lineage) nonce(buf []byte) []byte {
 	b := append(buf[:0], make([]byte, l.aead.NonceSize())...)
 	_, _ = rand.Read(b)
@@ -89,7 +91,7 @@ func readBlob(ctx context.Context, from Blobs, name string, buf []byte, uncached
 	return from.Get(ctx, name)
 }
 
-// decryptOnce reads and authenticates a blob, and returns its compressed content.
+// readCompressedOnce reads, decrypts and authenticates a blob, and returns its still compressed content.
 func (l *Lineage) decryptOnce(ctx context.Context, name string, buf []byte) ([]byte, error) {
 	b, err := readBlob(ctx, l.blobs, name, buf, l.uncached)
 	if err != nil {
@@ -107,9 +109,9 @@ func (l *Lineage) decryptOnce(ctx context.Context, name string, buf []byte) ([]b
 	return z, nil
 }
 
-// decrypt is like decryptOnce, but distinguishes damage from an outage. A blob is damaged only if it fails twice and
-// the repository is reachable after each failure, so an intermittent mount is not mistaken for damage. A missing blob
-// is damage if it is required, and ErrNotFound otherwise.
+// readCompressed is like readCompressedOnce, but distinguishes damage from an outage. A blob is damaged only if it
+// fails twice and the repository is reachable after each failure, so an intermittent mount is not mistaken for damage.
+// A missing blob counts as damaged if required is set, and returns ErrNotFound if not.
 func (l *Lineage) decrypt(ctx context.Context, name string, buf []byte, required bool) ([]byte, error) {
 	var damage error
 	for range 2 {
@@ -146,7 +148,8 @@ func fileDamageErrno(err error) error {
 	return nil
 }
 
-// unseal reads, decrypts and decompresses a blob, and appends its content to dst. It also returns the stored size.
+// readAndUnseal reads, decrypts and decompresses a blob, and appends its content to dst. It also returns the stored
+// size. With required, a missing blob counts as damaged.
 func (l *Lineage) unseal(ctx context.Context, name string, dst []byte, required bool) (plain []byte, stored int, err error) {
 	buf := newBuffer()
 	defer buf.free()

@@ -9,8 +9,9 @@ import (
 // statesFolder holds the saved states, which are backups of the database of Mica's servers.
 const statesFolder = "mica-state"
 
-// PutState encrypts a state with the lineage's key, saves it, and deletes all but the newest keep states. Only servers
-// with a schema version below 7 request it.
+// PutState encrypts b, a backup of the servers' database, and saves it under name. It then deletes all but the newest
+// keep backups. Only older servers, with a database schema below version 7, need it; newer ones encrypt the backup
+// themselves.
 func (l *Lineage) PutState(ctx context.Context, name string, b []byte, keep int) error {
 	if err := checkName(name); err != nil {
 		return err
@@ -34,7 +35,7 @@ func (l *Lineage) PutState(ctx context.Context, name string, b []byte, keep int)
 	return nil
 }
 
-// States returns the names of the saved states, the newest last.
+// States returns the names of the database backups, the newest last.
 func (r *Repository) States(ctx context.Context) (out []string, err error) {
 	for name, err := range r.blobs.List(ctx, statesFolder) {
 		if err != nil {
@@ -48,7 +49,7 @@ func (r *Repository) States(ctx context.Context) (out []string, err error) {
 	return out, nil
 }
 
-// PutSealedState durably saves a state that the servers have already encrypted.
+// PutSealedState durably saves a database backup that the servers have already encrypted.
 func (r *Repository) PutSealedState(ctx context.Context, name string, sealed []byte) error {
 	if err := checkName(name); err != nil {
 		return err
@@ -59,7 +60,7 @@ func (r *Repository) PutSealedState(ctx context.Context, name string, sealed []b
 	return r.blobs.Sync(ctx)
 }
 
-// SealedState returns a saved state as it is stored, from the disk and not from the page cache.
+// SealedState returns a database backup without decrypting it. It reads from the disk, not from the page cache.
 func (r *Repository) SealedState(ctx context.Context, name string) ([]byte, error) {
 	if err := checkName(name); err != nil {
 		return nil, err
@@ -67,7 +68,7 @@ func (r *Repository) SealedState(ctx context.Context, name string) ([]byte, erro
 	return readBlob(ctx, r.blobs, statesFolder+"/"+name, nil, true)
 }
 
-// DeleteState removes a saved state.
+// DeleteState removes a database backup.
 func (r *Repository) DeleteState(ctx context.Context, name string) error {
 	if err := checkName(name); err != nil {
 		return err

@@ -12,6 +12,7 @@ import (
 
 var errStalled = errors.New("the connection stalled")
 
+// stallLimitKey is the context key that withStallLimit sets.
 type stallLimitKey struct{}
 
 // withStallLimit makes the transport abandon a request during which no byte moves for the given time.
@@ -23,7 +24,7 @@ func withStallLimit(ctx context.Context, limit time.Duration) context.Context {
 // S3 client does not expose.
 type transport struct {
 	http.RoundTripper
-	versioned atomic.Bool           // an answer showed that the bucket keeps versions
+	versioned atomic.Bool           // a response showed that the bucket keeps old versions of its objects
 	failure   atomic.Pointer[error] // why the latest request failed, or nil
 }
 
@@ -63,6 +64,7 @@ func (t *transport) RoundTrip(req *http.Request) (*http.Response, error) {
 	return resp, nil
 }
 
+// recordResponse updates failure and versioned from a response.
 func (t *transport) note(resp *http.Response) {
 	if temporaryStatus(resp.StatusCode) {
 		t.failure.Store(new(fmt.Errorf("the object store returned %s", resp.Status)))
@@ -80,7 +82,7 @@ type watchdog struct {
 	ctx    context.Context
 	cancel context.CancelCauseFunc
 	timer  *time.Timer
-	limit  time.Duration
+	limit  time.Duration // the time that each reset allows
 }
 
 func newWatchdog(ctx context.Context, limit time.Duration) *watchdog {
@@ -107,7 +109,7 @@ func (w *watchdog) explain(err error) error {
 type watchedBody struct {
 	io.ReadCloser
 	watchdog *watchdog
-	last     bool // closing this body ends the request
+	last     bool // this is the response's body, so closing it stops the watchdog
 }
 
 // Read implements io.Reader.
@@ -130,7 +132,8 @@ func (b *watchedBody) Close() error {
 	return b.ReadCloser.Close()
 }
 
-// boundTransport gives its context to the requests of client calls that take none.
+// boundTransport attaches ctx to every request. It makes those methods of the S3 client cancelable that take no
+// context.
 type boundTransport struct {
 	ctx context.Context
 	http.RoundTripper

@@ -18,16 +18,17 @@ import (
 
 // Upload describes a snapshot whose blocks were uploaded individually, in any order.
 type Upload struct {
-	Snapshot, Parent string
-	Size             int64 // of the disk
-	Blocks           int64 // number of uploaded blocks
+	Snapshot, Parent string // the names of the new snapshot and of the one that supplies all other blocks; Parent may be empty
+	Size             int64  // the disk's size in bytes
+	Blocks           int64  // number of uploaded blocks
 	// Checksum is the SHA-256 of the concatenated SHA-256 digests of all uploaded blocks, in block order. It is nil if
 	// unknown.
 	Checksum []byte
 	// Temporary means that no snapshot will be compared with this one, so its blocks need no hashes.
 	Temporary bool
-	// SameProcess means that the calling process has written every block to a folder with PutTemporaryBlock. No power
-	// failure can have torn a block since then, so Finish only counts the blocks and syncs them.
+	// SameProcess means that the calling process itself has written every block, with PutTemporaryBlock and to a
+	// repository in a file system. A power failure would have ended the process, so no block can be partly written, and
+	// Finish only counts the blocks and syncs them.
 	SameProcess bool
 }
 
@@ -88,8 +89,8 @@ func (l *Lineage) Finish(ctx context.Context, u Upload, progress func(done int64
 		return nil, err
 	}
 
-	// Delete the uploaded blocks that are zeros or equal to the parent's. They had to stay until the manifest existed,
-	// because an interrupted Finish reads them again.
+	// Delete the uploaded blocks that are zeros or equal to the parent's. They had to stay until the snapshot was
+	// complete, because a repeated Finish reads them again.
 	for names := range slices.Chunk(disk.unneeded, deleteBatch) {
 		if err := l.deleteNames(ctx, names); err != nil {
 			return nil, err
@@ -101,8 +102,8 @@ func (l *Lineage) Finish(ctx context.Context, u Upload, progress func(done int64
 // Sync makes everything that was written durable.
 func (l *Lineage) Sync(ctx context.Context) error { return l.blobs.Sync(ctx) }
 
-// uploadSource presents the blocks of an Upload as a Source. The manifest's pieces are read in order, and the blocks
-// within a piece in any order.
+// uploadSource presents the blocks of an Upload as a disk that Write can read. Write divides the disk into pieces,
+// which are ranges of blocks. It reads the pieces in order, and the blocks within a piece in any order.
 type uploadSource struct {
 	ctx context.Context // used by ReadAt
 	*Lineage
@@ -115,12 +116,13 @@ type uploadSource struct {
 	unneeded    []string                // names of uploaded blobs that the snapshot does not need
 }
 
+// uploadedBlock is what ReadAt remembers about a block.
 type uploadedBlock struct {
-	digest [sha256.Size]byte
-	stored int
+	digest [sha256.Size]byte // of the block's content
+	stored int               // size of the compressed and encrypted block, in bytes
 }
 
-// Changes returns the uploaded blocks of a piece.
+// Changes begins the piece at off, and returns the byte ranges of its uploaded blocks.
 func (u *uploadSource) Changes(ctx context.Context, off, length int64) (out []Extent, err error) {
 	u.finishPiece()
 	p := off / u.block / u.span
@@ -165,8 +167,8 @@ func (u *uploadSource) needsContent() bool {
 	return !u.Temporary || u.Checksum != nil || u.Parent != ""
 }
 
-// authenticate checks that a block is intact, because a power failure may have torn it. It returns the block's stored
-// size.
+// authenticate checks that block i is intact, because a power failure may have left it partly written. It counts the
+// block, and returns its stored size.
 func (u *uploadSource) authenticate(i int64, buf []byte) (int, error) {
 	size := int(u.block) + pageSize
 	if !u.SameProcess {
@@ -205,7 +207,7 @@ func (u *uploadSource) check() error {
 	return nil
 }
 
-// stored returns the size of a block's blob.
+// storedSize returns the stored size of block i, which ReadAt has read. It returns 0 if u is nil.
 func (u *uploadSource) stored(i int64) int {
 	if u == nil {
 		return 0

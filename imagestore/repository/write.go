@@ -10,7 +10,7 @@ import (
 	"sync/atomic"
 )
 
-// writers is how many blocks of a snapshot are read and compressed at once.
+// parallelBlocks is how many blocks of a snapshot are read and compressed at once.
 const writers = 4
 
 // WriteOptions describes a snapshot to write.
@@ -18,29 +18,29 @@ type WriteOptions struct {
 	Snapshot string // name of the snapshot's folder; each attempt must use a new name
 	Parent   string // the snapshot that the changes are relative to; empty for none
 	Size     int64  // size of the disk; at least the parent's size
-	// Compare skips blocks whose hash matches the parent's block. Use it when the disk's changes were not tracked, so
-	// that Source.Changes reports too much.
+	// Compare skips blocks whose hash matches the parent's block. Use it when it is unknown which blocks have changed,
+	// so that the disk reports unchanged blocks too.
 	Compare bool
 	// Progress is called for each block that was read, with the offset that the snapshot has reached. The calls come from several
 	// goroutines, one at a time. It may be nil.
 	Progress func(done int64)
-	// Files are small files that belong to the disk, by name.
+	// Files are small files to store with the snapshot, such as UEFI variables, by name.
 	Files map[string][]byte
 
-	// Reuses lists interrupted snapshots of the lineage. The new snapshot refers to their blocks where the content is
-	// equal.
+	// Reuses lists interrupted snapshots that have the same key. The new snapshot refers to their blocks instead of
+	// storing equal ones again.
 	Reuses []string
-	// Checkpoint, if set, enables checkpoints, which let a later snapshot list this one in Reuses. It is called after
-	// each checkpoint with the number of durable bytes.
+	// Checkpoint, if set, makes Write record from time to time which blocks are durable, so that a later snapshot can
+	// list this one in Reuses. It is called after each such record with the number of durable bytes.
 	Checkpoint func(stored int64)
-	// Pace is called before each block is stored, and may delay it. It may be nil.
+	// Pace limits the rate: it is called before each block is stored, and may wait. It may be nil.
 	Pace func(ctx context.Context, bytes int) error
 
 	uploaded *uploadSource // set if the blocks have already been uploaded to the snapshot's folder
 }
 
-// Write creates a snapshot. The snapshot exists only once its manifest has been written, which is the last step. Delete
-// the folder of an interrupted Write with Remove, or reuse it with WriteOptions.Reuses.
+// Write creates a snapshot. The snapshot exists only once its manifest, the file that describes it, has been written,
+// which is the last step. Delete the folder of an interrupted Write with Remove, or reuse it with WriteOptions.Reuses.
 func (l *Lineage) Write(ctx context.Context, n WriteOptions, disk Source) (*Manifest, error) {
 	if err := checkName(n.Snapshot); err != nil {
 		return nil, err
@@ -71,7 +71,8 @@ func (l *Lineage) Write(ctx context.Context, n WriteOptions, disk Source) (*Mani
 	return m, w.finish(ctx)
 }
 
-// writePieces stores the blocks and the pieces, and completes the manifest in memory.
+// writePieces goes through the disk in pieces, which are ranges of blocks. For each piece it stores the changed blocks
+// and a block map, which says which snapshot's folder holds each block. It completes the manifest in memory.
 func (w *writer) writePieces(ctx context.Context) error {
 	m, owners := w.m, map[string]bool{}
 	m.Pieces = make([]byte, (m.pieces()+7)/8)
@@ -103,11 +104,11 @@ type writer struct {
 	*Lineage
 	WriteOptions
 	disk   Source
-	m      *Manifest
-	parent *Manifest // nil for none
-	stored atomic.Int64
+	m      *Manifest    // the new snapshot's manifest
+	parent *Manifest    // the parent snapshot's manifest, or nil
+	stored atomic.Int64 // bytes of blocks stored so far
 
-	accepted acceptedBlocks
+	accepted acceptedBlocks // the blocks stored since the last checkpoint
 }
 
 // finish stores the snapshot's files, makes all blocks durable, and only then writes the manifest.
@@ -170,8 +171,8 @@ func (w *writer) classifyBlocks(ctx context.Context, p, blocks int64) ([]byte, e
 	return out, nil
 }
 
-// piece stores the changed blocks of piece p and their hashes. It returns the piece's block map, which starts as a copy
-// of the parent's.
+// writePiece stores the changed blocks of piece p and their hashes. It returns the piece's block map, which starts as a
+// copy of the parent's.
 func (w *writer) piece(ctx context.Context, p int64) (*piece, error) {
 	blocks := min(w.m.Span, w.m.blocks()-p*w.m.Span)
 	x := &piece{owner: make([]uint16, blocks)}

@@ -11,7 +11,8 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// ErrNeedsFullPlan means that Amend cannot make a change. Call Update with a complete plan instead.
+// ErrNeedsFullPlan means that Amend cannot make a change. Call Update with a complete plan, the description of the
+// host's whole desired network, instead.
 var ErrNeedsFullPlan = errors.New("the change affects parts of the network whose state is not cached")
 
 // planDelta describes a change by two partial plans, from before and after the change. See Amend.
@@ -21,11 +22,11 @@ type planDelta struct{ before, after plan.Desired }
 const maxPendingDeltas = 256
 
 // Amend applies one small change, at a cost that does not grow with the size of the VPC. was and is are partial plans
-// from before and after the change. Both must be built from the same subset of the remote interfaces and group members,
-// and the state before the change must already be applied.
+// from before and after the change. A partial plan omits most of the VPC's network interfaces on other hosts, and most
+// members of its security groups. Both plans must omit the same ones, and was must already be applied.
 //
-// Amend returns ErrNeedsFullPlan if the partial plans are not enough. Like Update, it returns an error for rules that
-// the kernel rejected, but still applies everything else.
+// Amend returns ErrNeedsFullPlan if the partial plans are not enough. Like Update, it returns an error for firewall
+// rules that the kernel rejected, but still applies everything else.
 func (k *Kernel) Amend(ctx context.Context, was, is plan.Desired) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -87,7 +88,8 @@ func (k *Kernel) canAmend(was, is plan.Desired) bool {
 	return len(is.Namespaces) == len(k.desired.Namespaces)
 }
 
-// amendPartial applies one VPC's part of a change, and records which connections must be checked again.
+// amendPartial applies the change of one VPC from was to n. If a rule or route changed, or an address left a security
+// group, it schedules a check of the open connections, which may no longer be allowed.
 func (k *Kernel) amendPartial(ctx context.Context, was, n plan.Namespace) error {
 	return netns.In(n.Name, func() error {
 		ruled, dropped, err := k.amendObjects(ctx, was, n)
@@ -103,8 +105,8 @@ func (k *Kernel) amendPartial(ctx context.Context, was, n plan.Namespace) error 
 	})
 }
 
-// removedAddresses returns the addresses that have left an ipset or changed their MAC. It returns nil, meaning all
-// addresses, if a whole network has left a set.
+// removedAddresses returns the addresses that have left an ipset (an address list that firewall rules match), or whose
+// MAC in it has changed. It returns nil, meaning all addresses, if a whole network has left a set.
 func removedAddresses(was, n plan.Namespace) map[netip.Addr]bool {
 	out, now := map[netip.Addr]bool{}, setsByName(n)
 	for _, s := range was.Sets {
@@ -119,8 +121,8 @@ func removedAddresses(was, n plan.Namespace) map[netip.Addr]bool {
 	return out
 }
 
-// scheduleRevocation records that the connections of some addresses may no longer be allowed, so that EndRevoked checks
-// them. A nil map means all addresses.
+// scheduleRevocation records that the connections of the addresses in of may no longer be allowed. EndRevoked later
+// checks them, and closes the forbidden ones. A nil map means all addresses of the VPC.
 func (k *Kernel) scheduleRevocation(vpcID string, of map[netip.Addr]bool) {
 	had, known := k.pendingRevocations[vpcID]
 	if of == nil || (known && had == nil) {

@@ -9,8 +9,9 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Announce tells the other machines on a link that IPv4 addresses have moved to this host. It sends a gratuitous ARP
-// request for each address, which updates existing ARP cache entries but creates none.
+// Announce tells the other machines in the network of the device named link that IPv4 addresses have moved to this
+// host. For each address it broadcasts a gratuitous (unprompted) ARP request, which updates the MAC in their existing
+// ARP cache entries but creates no entry.
 func Announce(link string, addresses []netip.Addr) error {
 	l, err := netlink.LinkByName(link)
 	if err != nil {
@@ -40,7 +41,8 @@ func gratuitousARP(mac []byte, a netip.Addr) []byte {
 	frame := []byte{0xff, 0xff, 0xff, 0xff, 0xff, 0xff}
 	frame = append(frame, mac...)
 	frame = binary.BigEndian.AppendUint16(frame, unix.ETH_P_ARP)
-	frame = append(frame, 0, 1, 8, 0, 6, 4, 0, 1) // Ethernet, IPv4, request
+	// Hardware type Ethernet, protocol IPv4, their address lengths, operation "request".
+	frame = append(frame, 0, 1, 8, 0, 6, 4, 0, 1)
 	frame = append(append(frame, mac...), a.AsSlice()...)
 	return append(append(frame, 0, 0, 0, 0, 0, 0), a.AsSlice()...)
 }

@@ -10,9 +10,9 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// Apply compares the kernel's whole network state with the plan, and corrects every difference. It removes all of
-// Mica's objects that the plan does not contain. If one VPC fails, the others are still applied, and the error names
-// the failed VPC.
+// Apply compares the kernel's whole network state with the plan d, which describes the desired state, and corrects
+// every difference. It removes all of Mica's objects that the plan does not contain. If one VPC fails, the others are
+// still applied, and the error names the failed VPC.
 func (k *Kernel) Apply(ctx context.Context, d plan.Desired) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -51,7 +51,7 @@ func (k *Kernel) beginApply(d plan.Desired) (done func(), err error) {
 
 // applyAll checks and corrects every object of the plan.
 func (k *Kernel) applyAll(ctx context.Context, d plan.Desired) error {
-	// Write the host's firewall chains first, so that they are active before any link comes up.
+	// Write the host's firewall chains first, so that they are active before any network device comes up.
 	rest := []error{k.applyHostFilters(ctx, d.Host)}
 	var errs []error
 	if rest[0] == nil {
@@ -96,8 +96,8 @@ func (k *Kernel) applyNamespace(ctx context.Context, d plan.Desired, n plan.Name
 	err := netns.In(n.Name, func() error {
 		sets, changed, err := k.applyFilters(ctx, n)
 		staleSets = func() error { return k.shrinkSets(n, sets) }
-		// Open connections must be checked again if a rule, a set or a route has changed, or if the previous state is
-		// unknown.
+		// Open connections must be checked again if a firewall rule, an address set or a route has changed, or if the
+		// previous state is unknown.
 		revoked = changed || sets.hasSurplus(n) || !known || !slices.Equal(before.Routes, n.Routes)
 		return err
 	})
@@ -131,8 +131,8 @@ func (k *Kernel) applyNamespace(ctx context.Context, d plan.Desired, n plan.Name
 	})
 }
 
-// applyServiceNamespaces applies the namespaces of NAT gateways, load balancer nodes and endpoints, and the PrivateLink
-// links between them.
+// applyServiceNamespaces sets up the network namespaces in which Mica runs services for a VPC: NAT gateways, load
+// balancers and VPC endpoints. It also connects each endpoint to the load balancer that serves it (AWS's PrivateLink).
 func (k *Kernel) applyServiceNamespaces(ctx context.Context, d plan.Desired) error {
 	var errs []error
 	for _, b := range d.Services {
@@ -143,7 +143,7 @@ func (k *Kernel) applyServiceNamespaces(ctx context.Context, d plan.Desired) err
 	return errors.Join(append(errs, k.applyServiceLinks(d))...)
 }
 
-// applyServiceNamespace applies the namespace of one NAT gateway, load balancer node or endpoint. It writes the
+// applyServiceNamespace sets up the network namespace of one NAT gateway, load balancer or VPC endpoint. It writes the
 // firewall rules before it connects the namespace to its VPC. It does nothing until that VPC has been applied.
 func (k *Kernel) applyServiceNamespace(ctx context.Context, b plan.ServiceNamespace) error {
 	i := slices.IndexFunc(k.desired.Namespaces, func(n plan.Namespace) bool { return n.Name == b.VPC })
@@ -190,8 +190,9 @@ func (k *Kernel) applyServiceNamespace(ctx context.Context, b plan.ServiceNamesp
 	return nil
 }
 
-// NATState reports whether the namespace of a NAT gateway's interface works as planned, and whether it has been removed
-// completely from this host. Both results are false while its VPC differs from the plan.
+// NATState describes the namespace of the NAT gateway whose network interface is eniID. works means that it is set up
+// as planned, and gone that it has been removed completely from this host. Both are false while its VPC differs from
+// the plan.
 func (k *Kernel) NATState(vpcID, eniID string) (works, gone bool) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -206,7 +207,7 @@ func (k *Kernel) NATState(vpcID, eniID string) (works, gone bool) {
 	return false, k.inSync && (current || vpcGone) && !netns.Exists(plan.ServiceNamespaceName(k.cfg.Prefix, eniID))
 }
 
-// removeOrphans removes the namespaces and links that have Mica's prefix but are not in the plan.
+// removeOrphans removes the namespaces and network devices whose names have Mica's prefix but are not in the plan.
 func (k *Kernel) removeOrphans(d plan.Desired) error {
 	names, err := k.ownNamespaces()
 	if err != nil {

@@ -13,8 +13,9 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// connectVPNToHost connects the namespace of a Client VPN server to the host with a veth pair. It runs in the host's
-// namespace, and ignores the namespaces of other services.
+// connectVPNToHost connects the network namespace of a Client VPN server (OpenVPN, for remote users of a VPC) to the
+// host with a veth pair, a virtual cable. It runs in the host's namespace, and does nothing if b is another kind of
+// service.
 func (k *Kernel) connectVPNToHost(b plan.ServiceNamespace) error {
 	if b.VPN == nil {
 		return nil
@@ -28,8 +29,8 @@ func (k *Kernel) connectVPNToHost(b plan.ServiceNamespace) error {
 	return k.applyHostRoutes(host)
 }
 
-// applyVPN creates the devices and routes of a VPN server, and deletes the tracked connections that are no longer
-// allowed. It runs in the server's namespace.
+// applyVPN creates the devices and routes of a VPN server, and makes the kernel forget the connections that are no
+// longer allowed. port is the server's network device in its VPC. It runs in the server's namespace.
 func (k *Kernel) applyVPN(b plan.ServiceNamespace, port netlink.Link) error {
 	v := b.VPN
 	if _, err := netlink.LinkByName(plan.VPNDevice); errors.As(err, &netlink.LinkNotFoundError{}) {
@@ -64,7 +65,8 @@ func (k *Kernel) applyVPN(b plan.ServiceNamespace, port netlink.Link) error {
 	return err
 }
 
-// createTun creates a persistent tun device. OpenVPN can open it without CAP_NET_ADMIN, because root owns it.
+// createTun creates a persistent tun device, through which OpenVPN exchanges IP packets with the kernel. It makes root
+// the device's owner, so that OpenVPN, running as root, can open it without CAP_NET_ADMIN.
 func createTun() error {
 	f, err := os.OpenFile("/dev/net/tun", os.O_RDWR, 0)
 	if err != nil {
@@ -89,7 +91,8 @@ func createTun() error {
 }
 
 // unauthorizedFlows matches VPN clients' connections to forbidden destinations. The firewall already drops their
-// packets. Deleting their conntrack entries also keeps them from resuming if the rule is added again.
+// packets. Deleting them from the kernel's connection table also keeps them from resuming if the destination is allowed
+// again.
 type unauthorizedFlows struct{ vpn *plan.VPNServer }
 
 // MatchConntrackFlow implements netlink.CustomConntrackFilter.

@@ -9,9 +9,9 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// ExportFlows returns a guest's tracked connections, so that they can continue on another host after a live migration. The
-// guest is identified by its addresses and delegated prefixes. If the guest is a router, the result includes the
-// connections that it forwards.
+// ExportFlows returns a guest's entries in the kernel's connection table, so that the firewall of another host lets the
+// connections continue after a live migration. The guest is identified by its addresses, of, and by the address ranges
+// that are delegated to it. If the guest is a router, the result includes the connections that it forwards.
 func (k *Kernel) ExportFlows(_ context.Context, vpcID string, of []netip.Addr, delegated ...netip.Prefix) (out []conntrack.MigratedFlow, err error) {
 	vpc := k.vpcModel(vpcID)
 	err = k.InNamespace(vpcID, func() (err error) {
@@ -30,7 +30,7 @@ func (k *Kernel) ImportFlows(_ context.Context, vpcID string, of []netip.Addr, f
 	})
 }
 
-// vpcModel returns the input from which the VPC's last applied plan was built.
+// vpcModel returns the description of the VPC from which its current kernel configuration was built.
 func (k *Kernel) vpcModel(vpcID string) plan.VPC {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -46,7 +46,8 @@ func addressMatcher(addresses []netip.Addr, delegated []netip.Prefix) func(netip
 	}
 }
 
-// FlowTable lists the connections of a VPC that have counters.
+// FlowTable lists a VPC's open connections with their packet and byte counts. Connections that began before flow
+// logging was turned on have no counts, and are left out.
 func (k *Kernel) FlowTable(vpcID string) (out []conntrack.Flow, err error) {
 	err = k.InNamespace(vpcID, func() (err error) {
 		out, err = conntrack.Flows()
@@ -55,7 +56,8 @@ func (k *Kernel) FlowTable(vpcID string) (out []conntrack.Flow, err error) {
 	return out, err
 }
 
-// WatchFlows reports a VPC's flows until ctx ends (then it returns nil) or its socket fails.
+// WatchFlows reports a VPC's ended connections and dropped packets to w. It returns nil when ctx ends, or an error if
+// reading the kernel's events fails.
 func (k *Kernel) WatchFlows(ctx context.Context, vpcID string, w conntrack.FlowWatch) error {
 	return conntrack.WatchFlows(ctx, plan.NamespaceName(k.cfg.Prefix, vpcID), w)
 }

@@ -22,12 +22,13 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// probeKeepalive is the keepalive interval of a device that is being tested. Keepalives make WireGuard complete its
-// handshakes although the device carries no traffic yet.
+// probeKeepalive is the keepalive interval of a WireGuard device whose new keys are being tested before use. Keepalives
+// make WireGuard complete its handshakes although the device carries no traffic yet.
 const probeKeepalive = 5 * time.Second
 
 // ApplyEncryption makes the host's WireGuard devices and their routes match e. The devices encrypt the VXLAN tunnels
-// between hosts. Each generation of keys has its own device, so keys can be rotated without losing packets.
+// that carry guests' packets between hosts. Keys are replaced in numbered generations. Each generation has its own
+// device, so old and new keys work side by side, and no packet is lost.
 //
 // If a device cannot be created, the packets that it should carry are rejected, never sent unencrypted.
 func (k *Kernel) ApplyEncryption(ctx context.Context, e plan.Encryption) error {
@@ -76,8 +77,9 @@ func (k *Kernel) wireGuardLinks() (map[int64]netlink.Link, error) {
 // returned link is nil if the device is not up.
 func (k *Kernel) applyWireGuard(ctx context.Context, e plan.Encryption, generation int64, link netlink.Link) (netlink.Link, error) {
 	name := plan.WireGuardName(k.cfg.Prefix, generation)
-	// Give the device the full MTU of the underlay, the physical network between the hosts. Encrypted packets that
-	// exceed it are fragmented, so guests that still use the MTU of unencrypted tunnels keep working.
+	// Give the device the full MTU of the physical network between the hosts, without subtracting WireGuard's overhead.
+	// Guests that still use the larger MTU of unencrypted tunnels then keep working: their packets are fragmented after
+	// encryption instead of being dropped.
 	mtu, err := UnderlayMTU(e.Underlay)
 	if err != nil {
 		return link, err
@@ -108,9 +110,10 @@ func (k *Kernel) applyWireGuard(ctx context.Context, e plan.Encryption, generati
 	return link, err
 }
 
-// loosenReversePath sets a device's reverse path filter to loose mode. Strict mode would drop the other hosts' packets,
-// because the normal route back to them does not use this device. Even loose mode drops them on a device without an
-// address, so the device gets an address that the host never sends from.
+// loosenReversePath sets a device's reverse path filter, the kernel's check against forged sources, to loose mode.
+// Strict mode accepts a packet only if the normal route back to its sender uses the same device, which is not so for
+// the other hosts' packets. Even loose mode drops those packets on a device without an address, so the device gets an
+// address that the host never sends from.
 func (k *Kernel) loosenReversePath(link netlink.Link) error {
 	name := link.Attrs().Name
 	err := netlink.AddrAdd(link, &netlink.Addr{IPNet: ipnet(netip.MustParsePrefix("169.254.0.3/32")), Scope: unix.RT_SCOPE_HOST})
@@ -139,8 +142,8 @@ func (k *Kernel) createWireGuard(ctx context.Context, name string) error {
 	return err
 }
 
-// configureWireGuard sets a device's key, port and peers. The private key is generated here, and is stored only in the
-// device.
+// configureWireGuard sets a device's key, its UDP port and its peers, which are the other hosts. The private key is
+// generated here, and is stored only in the device.
 func (k *Kernel) configureWireGuard(name string, e plan.Encryption, generation int64) error {
 	client, err := wgctrl.New()
 	if err != nil {
@@ -216,7 +219,8 @@ type EncryptionState struct {
 	Userspace bool                   // a device is run by wireguard-go instead of the kernel
 }
 
-// EncryptionState reads the devices of e. A device that is missing or has no key is left out.
+// EncryptionState reads the state of the WireGuard devices for the key generations in e. A device that is missing or
+// has no key is left out.
 func (k *Kernel) EncryptionState(e plan.Encryption) (EncryptionState, error) {
 	state := EncryptionState{Keys: map[int64]plan.PeerKey{}}
 	client, err := wgctrl.New()

@@ -13,16 +13,18 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// tunnelRulePriority puts the tunnels' routing rules before the rules of VPN programs, which would otherwise divert the
-// packets.
+// tunnelRulePriority is the priority of the routing rules for the VXLAN tunnels between hosts. It puts them before the
+// rules of any VPN program on the host, which would divert the tunnels' packets.
 const tunnelRulePriority = 90
 
-// tunnelProtocol labels the routing rules and routes as the kernel's own. When systemd-networkd configures a link, it
-// deletes the rules and routes with any other label, and the tunnels would then send unencrypted.
+// tunnelProtocol is the "protocol" of the tunnels' routing rules and routes, a field that says who created them. It
+// names the kernel, because systemd-networkd deletes rules and routes of other creators when it configures a device.
+// The tunnels would then send unencrypted.
 const tunnelProtocol = unix.RTPROT_KERNEL
 
-// Each peer has two routes, and the lower metric wins. The kernel deletes the route through WireGuard together with the
-// device. The unreachable route then rejects the packets, which would otherwise follow the main table unencrypted.
+// The metrics of the two routes to each other host; the lower one wins. If the WireGuard device is deleted, the kernel
+// deletes the encrypted route with it. The unreachable route then rejects the packets, which would otherwise follow the
+// main routing table unencrypted.
 const (
 	metricEncrypted   = 1
 	metricUnreachable = 2
@@ -53,8 +55,8 @@ type tunnelRoute struct {
 	link int // the WireGuard device's index, or 0 for an unreachable route
 }
 
-// tunnelTable returns the number of the routing table for encrypted tunnels. It is derived from the prefix, so each
-// installation has its own table.
+// tunnelTable returns the number of the routing table for encrypted tunnels. It is derived from the prefix of Mica's
+// device names, so two installations on one machine have different tables.
 func (k *Kernel) tunnelTable() int { return k.routePriority() }
 
 // applyTunnelRoutes makes the routes in tunnelTable match want.
@@ -105,7 +107,8 @@ func (k *Kernel) applyTunnelRoutes(want map[tunnelRoute]bool) error {
 	return errors.Join(errs...)
 }
 
-// applyTunnelRules writes one routing rule for each tunnel port, which selects tunnelTable. It modifies ports.
+// applyTunnelRules keeps one routing rule for each UDP port in ports, which sends the packets for that port to
+// tunnelTable. It deletes the rules for other ports, and modifies the map.
 func (k *Kernel) applyTunnelRules(ports map[uint16]bool) error {
 	have, err := nlmsg.Retry(func() ([]netlink.Rule, error) { return netlink.RuleList(netlink.FAMILY_V4) })
 	if err != nil {

@@ -12,26 +12,28 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// FilterChain is an nftables chain that sees all forwarded or all incoming packets. A packet must pass every such
-// chain, because "accept" in one chain does not skip the others.
+// FilterChain is a list of firewall rules in nftables, Linux's packet filter, that sees all forwarded or all incoming
+// packets. A packet must pass every such chain, because "accept" in one chain does not skip the others.
 type FilterChain struct {
 	Family, Table, Name string // in the notation of the nft command
-	Hook                string // forward or input
+	Hook                string // the packets that it sees: "forward" or "input"
 	Closed              bool   // the chain drops every packet that none of its rules accepts
 	Empty               bool   // it has no rules
-	Ours                bool   // the chain is Closed, and its table has rules that name Mica's links
+	Ours                bool   // the chain drops by default, but its table has rules that name Mica's network devices
 }
 
 // String names the chain as nft does.
 func (c FilterChain) String() string { return c.Family + " " + c.Table + " " + c.Name }
 
 var (
+	// filterHooks has nft's names for the hooks (points on a packet's path) whose chains are listed.
 	filterHooks = map[nftables.ChainHook]string{*nftables.ChainHookForward: "forward", *nftables.ChainHookInput: "input"}
-	families    = map[nftables.TableFamily]string{nftables.TableFamilyINet: "inet", nftables.TableFamilyIPv4: "ip", nftables.TableFamilyIPv6: "ip6"}
+	// families has nft's names for the kinds of tables that see IP packets; inet is both IPv4 and IPv6.
+	families = map[nftables.TableFamily]string{nftables.TableFamilyINet: "inet", nftables.TableFamilyIPv4: "ip", nftables.TableFamilyIPv6: "ip6"}
 )
 
 // FilterChains lists the nftables chains that incoming or forwarded IP packets must pass on this host. They include the
-// chains of iptables and ip6tables.
+// chains of iptables and ip6tables. prefix begins the names of Mica's devices and chains.
 func FilterChains(prefix string) ([]FilterChain, error) {
 	c, err := nftables.New()
 	if err != nil {
@@ -59,11 +61,11 @@ func FilterChains(prefix string) ([]FilterChain, error) {
 		f.Empty = len(rules) == 0
 		f.Closed = f.Closed || (!f.Empty && dropsAll(rules[len(rules)-1]))
 
-		for _, other := range chains { // a rule for Mica's links may be in any chain that this chain calls
+		for _, other := range chains { // a rule for Mica's devices may be in any chain that this chain calls
 			if f.Ours || !f.Closed || other.Table.Name != chain.Table.Name || other.Table.Family != chain.Table.Family {
 				continue
 			}
-			// Rules in Mica's own chains help only in iptables' FORWARD and INPUT chains, which jump to them.
+			// Only iptables' FORWARD and INPUT chains jump to Mica's own chains, so ignore those for any other chain.
 			if chain.Name != "FORWARD" && chain.Name != "INPUT" && strings.HasPrefix(other.Name, strings.ToUpper(prefix)+"-") {
 				continue
 			}
@@ -94,7 +96,7 @@ func dropsAll(r *nftables.Rule) bool {
 	return false
 }
 
-// matchesMicaLinks reports whether a rule matches on the name of Mica's links between the host and the VPCs.
+// matchesMicaLinks reports whether a rule matches on the name of the devices that connect the host to Mica's VPCs.
 func matchesMicaLinks(r *nftables.Rule, prefix string) bool {
 	link := false
 	for _, e := range r.Exprs {

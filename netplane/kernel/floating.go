@@ -17,8 +17,8 @@ import (
 	"github.com/micacloud/mica/netplane/kernel/internal/nlmsg"
 )
 
-// A floating address is an IPv4 address that moves between machines. It is a /32 with a short lifetime, so it is
-// never the source of the machine's own connections, and the kernel removes it when nobody renews it.
+// A floating address is an IPv4 address that moves between machines. It is added as a /32, so the machine never picks
+// it as the source of its own connections. It has a short lifetime, so the kernel removes it when nobody renews it.
 
 // maxFloatingLifetime is the longest lifetime of a floating address, in seconds. It distinguishes floating addresses
 // from the host's other addresses, which are permanent or have much longer DHCP leases.
@@ -88,13 +88,14 @@ func floatingAddr(ip netip.Addr) *netlink.Addr {
 }
 
 const (
-	arpProbes     = 3
-	arpProbePause = 150 * time.Millisecond
+	arpProbes     = 3                      // how many requests ProbeARP sends
+	arpProbePause = 150 * time.Millisecond // how long it waits for an answer to each
 	// The offsets of the sender's addresses in an ARP frame.
 	arpSenderMAC, arpSenderIP = 22, 28
 )
 
-// ProbeARP returns the MAC address of another machine on a link that uses an IPv4 address, or nil if none answers.
+// ProbeARP checks whether another machine uses ip in the network of the device named link. It returns that machine's
+// MAC address, or nil if none answers.
 func ProbeARP(ctx context.Context, link string, ip netip.Addr) (net.HardwareAddr, error) {
 	l, err := net.InterfaceByName(link)
 	if err != nil {
@@ -106,7 +107,7 @@ func ProbeARP(ctx context.Context, link string, ip netip.Addr) (net.HardwareAddr
 	}
 	defer socket.Close()
 
-	// A probe has no sender address, so it changes no neighbour's cache (RFC 5227).
+	// Clear the sender's IP address, so that the request changes no other machine's ARP cache (RFC 5227).
 	probe := gratuitousARP(l.HardwareAddr, ip)
 	clear(probe[arpSenderIP:][:4])
 

@@ -15,9 +15,10 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// This file writes a plan.Guard6, the IPv6 rules that ip6tables cannot express, as three nftables tables. One table
-// drops forged addresses, one answers neighbour solicitations (IPv6's equivalent of ARP requests), and one marks
-// packets by their next hop. See netplane/plan/DESIGN.md.
+// This file writes a plan.Guard6, the IPv6 firewall rules that ip6tables cannot express, as three tables of nftables,
+// Linux's packet filter. One table drops forged addresses, one answers neighbour solicitations (IPv6's equivalent of
+// ARP requests), and one tags packets with a number, the mark, that identifies their next hop. See
+// netplane/plan/DESIGN.md.
 //
 // An nftables rule is a list of expressions for a small virtual machine in the kernel. They load parts of a packet into
 // numbered registers, compare them, and end with a verdict such as accept or drop.
@@ -34,19 +35,20 @@ const atChecksum, atFlags, atTarget, atOption = 2, 4, 8, 24
 // ICMPv6 types.
 const routerSolicitation, neighbourSolicitation, neighbourAdvertisement = 133, 135, 136
 
-// The names of the sets in the address check table.
+// The names of the lookup sets in the table that checks addresses. A device here is a guest's connection to a bridge.
 const (
-	setAddresses = "addresses" // pairs of a port and an address that it owns
-	setPrefixes  = "prefixes"  // pairs of a port and the first address of a prefix that is delegated to it
-	setUnchecked = "unchecked" // ports whose source/destination check is turned off
+	setAddresses = "addresses" // pairs of a device and an address that its guest owns
+	setPrefixes  = "prefixes"  // pairs of a device and the first address of a range that is delegated to its guest
+	setUnchecked = "unchecked" // devices whose guests may use any address, such as routers
 )
 
-// applyGuard6 writes the address checks and the marks for next hops. A nil guard removes them.
+// applyGuard6 writes the tables that check addresses and mark next hops. If g is nil, it removes both.
 func (k *Kernel) applyGuard6(namespace string, g *plan.Guard6) error {
 	return k.applyNFTables(namespace, addressCheckTable(g), hopTable(g))
 }
 
-// applyResponder writes the chains that answer neighbour solicitations. Their bridges must exist. A nil guard removes them.
+// applyResponder writes a chain for each of g.Bridges that answers neighbour solicitations. The bridges must exist. If
+// g is nil, it removes the chains.
 func (k *Kernel) applyResponder(namespace string, g *plan.Guard6) error {
 	t := nftTable{family: nftables.TableFamilyNetdev}
 	if g != nil {
@@ -61,9 +63,10 @@ func (k *Kernel) applyResponder(namespace string, g *plan.Guard6) error {
 	return k.applyNFTables(namespace, t)
 }
 
-// addressCheckTable returns the table that drops IPv6 frames with forged addresses. It sees each frame before
-// br_netfilter passes it to connection tracking, so it checks every fragment, and conntrack never sees a forged source.
-// A frame that no rule accepts is dropped, so extension headers cannot be used to evade a rule.
+// addressCheckTable returns the table that drops IPv6 frames with forged addresses. It sees each frame on the bridge
+// before the kernel's br_netfilter module passes it to connection tracking (conntrack) and ip6tables. So it checks
+// every fragment, and conntrack never records a forged source. A frame that no rule accepts is dropped, so extension
+// headers cannot be used to evade a rule.
 func addressCheckTable(g *plan.Guard6) nftTable {
 	t := nftTable{family: nftables.TableFamilyBridge}
 	if g == nil {
@@ -86,7 +89,7 @@ func addressCheckTable(g *plan.Guard6) nftTable {
 	pair := nftables.MustConcatSetType(nftables.TypeIFName, nftables.TypeIP6Addr)
 	t.sets = []nftSet{{setAddresses, pair, addresses}, {setPrefixes, pair, prefixes}, {setUnchecked, nftables.TypeIFName, unchecked}}
 
-	const priority = -200 // after ebtables' nat table, before br_netfilter
+	const priority = -200 // lower runs first: after ebtables' nat table, before br_netfilter
 	accept, drop := verdict(expr.VerdictAccept, ""), verdict(expr.VerdictDrop, "")
 	linkLocal := addressIn(atSource6, netip.MustParsePrefix("fe80::/10"))
 	notToRouter := []expr.Any{load(1, expr.PayloadBaseLLHeader, 0, 6), &expr.Cmp{Op: expr.CmpOpNeq, Register: 1, Data: g.Router}}
@@ -102,8 +105,8 @@ func addressCheckTable(g *plan.Guard6) nftTable {
 			rule("other", drop),
 		}},
 		{name: "source", rules: []nftRule{
-			// Drop other multicast here, because br_netfilter would create its conntrack entry before any filter rule
-			// saw it.
+			// A frame that is not for the router's MAC may only be one that the discovery chain accepts. Drop the rest
+			// here, because br_netfilter would create a conntrack entry before any ip6tables rule saw the frame.
 			rule("not to "+g.Router.String(), notToRouter, verdict(expr.VerdictGoto, "discovery")),
 			rule("own address", portOwnsAddress(expr.MetaKeyIIFNAME, atSource6, setAddresses), accept),
 			rule("own prefix", portOwnsAddress(expr.MetaKeyIIFNAME, atSource6, setPrefixes), accept),
@@ -126,13 +129,13 @@ func addressCheckTable(g *plan.Guard6) nftTable {
 	return t
 }
 
-// afterSecurityTable is a chain priority that runs after ip6tables' security table, which also reads the mark. That
-// table's priority is 150 with iptables-nft.
+// afterSecurityTable is the priority of the chain that clears the next hop's mark. It must run after ip6tables'
+// security table, the last one that reads the mark, whose priority is 150 with iptables-nft.
 const afterSecurityTable = 160
 
 // hopTable returns the table that marks each packet with its next hop, so that ip6tables' FORWARD rules know which
-// interface will receive it. The mark is cleared afterwards, because a tunnel would pass it on to the host's policy
-// routing.
+// guest's interface will receive it. The mark is cleared afterwards: it would stay on the packet through the tunnel to
+// another host, and could match this host's own routing rules.
 func hopTable(g *plan.Guard6) nftTable {
 	t := nftTable{family: nftables.TableFamilyIPv6}
 	if g == nil || len(g.Hops) == 0 {
@@ -165,12 +168,13 @@ func responderChain(bridge string, index int, router net.HardwareAddr) nftChain 
 		&expr.Cmp{Op: expr.CmpOpNeq, Register: 1, Data: make([]byte, 16)},
 	})
 
-	const sourceOption, targetOption = 1, 2 // link-layer addresses, 8 bytes long
+	const sourceOption, targetOption = 1, 2 // option types for the sender's and the target's MAC; each option is 8 bytes long
 	hasOption := slices.Concat(matchHeader(atPayloadLength, be16(atOption+8)...), matchHeader(atPayload6+atOption, sourceOption, 1))
 	setOption := setICMPv6(atOption, slices.Concat([]byte{targetOption, 1}, router)...)
 	answer := answerSolicitation(index, router)
 
-	// A recreated bridge has a new index. Putting the index in the comment causes its chain to be rewritten.
+	// A chain is rewritten when the comments of its rules change. A recreated bridge has a new index, so the index is
+	// part of the comment.
 	comment := fmt.Sprintf("answer with %s on device %d", router, index)
 	return nftChain{name: bridge, hook: nftables.ChainHookIngress, device: bridge, rules: []nftRule{
 		rule(comment, valid, hasOption, setOption, answer),
@@ -192,10 +196,10 @@ func answerSolicitation(device int, router net.HardwareAddr) []expr.Any {
 			load(source, network, atSource6, 16),
 			load(destination, network, atDestination6, 16),
 			load(target, transport, atTarget, 16),
-			// The ICMPv6 checksum covers both IP addresses, and the target is about to replace the old destination
-			// among them. The library cannot ask the kernel to update the checksum for that. Instead, put the
-			// destination into the target field without a checksum update, and write the target back with an update,
-			// which has the same effect.
+			// The ICMPv6 checksum covers both IP addresses. The answer's addresses are the target and the old source,
+			// so in the sum the target replaces the old destination. The nftables library cannot request a checksum
+			// update for a change of the IP header. Instead, put the destination into the target field without an
+			// update, and write the target back with an update, which changes the checksum by the same amount.
 			store(destination, transport, atTarget, 16),
 			storeICMPv6(target, atTarget, 16),
 			store(target, network, atSource6, 16),
@@ -213,10 +217,12 @@ func answerSolicitation(device int, router net.HardwareAddr) []expr.Any {
 		verdict(expr.VerdictDrop, ""))
 }
 
+// rule joins lists of expressions into one rule.
 func rule(comment string, parts ...[]expr.Any) nftRule {
 	return nftRule{comment, slices.Concat(parts...)}
 }
 
+// verdict returns the expression that ends a rule, such as accept or drop. chain is the target of a goto, or empty.
 func verdict(kind expr.VerdictKind, chain string) []expr.Any {
 	return []expr.Any{&expr.Verdict{Kind: kind, Chain: chain}}
 }
@@ -241,6 +247,7 @@ func storeICMPv6(register, offset, size uint32) expr.Any {
 	return e
 }
 
+// setICMPv6 writes constant bytes at an offset in the ICMPv6 message, and adjusts its checksum.
 func setICMPv6(offset uint32, value ...byte) []expr.Any {
 	return []expr.Any{&expr.Immediate{Register: 1, Data: value}, storeICMPv6(1, offset, uint32(len(value)))}
 }
@@ -250,11 +257,12 @@ func matchHeader(offset uint32, value ...byte) []expr.Any {
 	return []expr.Any{load(1, expr.PayloadBaseNetworkHeader, offset, uint32(len(value))), equals(value)}
 }
 
+// isIPv6 matches IPv6 frames.
 func isIPv6() []expr.Any {
 	return []expr.Any{&expr.Meta{Key: expr.MetaKeyPROTOCOL, Register: 1}, equals(be16(unix.ETH_P_IPV6))}
 }
 
-// isICMPv6 matches only messages that directly follow the IPv6 header.
+// isICMPv6 matches ICMPv6 messages of one type, but only if they directly follow the IPv6 header.
 func isICMPv6(kind byte) []expr.Any {
 	return slices.Concat(matchHeader(atNextHeader, unix.IPPROTO_ICMPV6), matchHeader(atPayload6, kind))
 }
@@ -269,18 +277,18 @@ func addressIn(offset uint32, p netip.Prefix) []expr.Any {
 	return []expr.Any{load(1, expr.PayloadBaseNetworkHeader, offset, 16), maskPrefix(1, p.Bits()), equals(p.Addr().AsSlice())}
 }
 
-// portHasPrefix matches if the name of the incoming or outgoing device begins with prefix.
+// deviceHasPrefix matches if the name of the incoming or outgoing device begins with prefix.
 func portHasPrefix(port expr.MetaKey, prefix string) []expr.Any {
 	return []expr.Any{&expr.Meta{Key: port, Register: 1}, equals([]byte(prefix))}
 }
 
-// portIn matches if the name of the incoming or outgoing device is in a set.
+// deviceIn matches if the name of the incoming or outgoing device is in a set.
 func portIn(port expr.MetaKey, set string) []expr.Any {
 	return []expr.Any{&expr.Meta{Key: port, Register: 1}, &expr.Lookup{SourceRegister: 1, SetName: set}}
 }
 
-// portOwnsAddress matches if the device and the address at offset are a pair in set, which is setAddresses or
-// setPrefixes.
+// deviceOwnsAddress matches if the incoming or outgoing device and the address at a header offset are a pair in set,
+// which is setAddresses or setPrefixes.
 func portOwnsAddress(port expr.MetaKey, offset uint32, set string) []expr.Any {
 	out := []expr.Any{&expr.Meta{Key: port, Register: 1}, load(2, expr.PayloadBaseNetworkHeader, offset, 16)}
 	if set == setPrefixes {
@@ -289,11 +297,12 @@ func portOwnsAddress(port expr.MetaKey, offset uint32, set string) []expr.Any {
 	return append(out, &expr.Lookup{SourceRegister: 1, SetName: set})
 }
 
-// portKey pads a device's name with zero bytes, as nftables stores it.
+// deviceKey pads a device's name with zero bytes, as nftables stores it.
 func portKey(name string) string {
 	var key [unix.IFNAMSIZ]byte
 	copy(key[:], name)
 	return string(key[:])
 }
 
+// be16 encodes a number in big-endian byte order.
 func be16(v uint16) []byte { return binary.BigEndian.AppendUint16(nil, v) }

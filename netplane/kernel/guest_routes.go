@@ -12,8 +12,8 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// GuestRoutes lists the IPv4 and IPv6 destinations that the calling thread's namespace routes to Mica's VPCs. prefix is
-// the name prefix of Mica's devices.
+// GuestRoutes lists the IPv4 and IPv6 destinations that the calling thread's network namespace routes to Mica's VPCs.
+// prefix is the name prefix of Mica's devices.
 func GuestRoutes(prefix string) (out []netip.Prefix, err error) {
 	links, err := nlmsg.Retry(netlink.LinkList)
 	if err != nil {
@@ -45,8 +45,8 @@ func GuestRoutes(prefix string) (out []netip.Prefix, err error) {
 	return out, nil
 }
 
-// SourceFor returns the address from which the calling thread's namespace would send to a destination. It is invalid if
-// there is no route.
+// SourceFor returns the source address that the calling thread's network namespace would use to reach a destination. It
+// returns the zero Addr if there is no route.
 func SourceFor(to netip.Addr) netip.Addr {
 	routes, err := netlink.RouteGet(to.AsSlice())
 	if err != nil || len(routes) == 0 {

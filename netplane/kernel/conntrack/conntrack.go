@@ -19,14 +19,15 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// Constants from linux/netfilter/nfnetlink_conntrack.h and nf_conntrack_common.h that the netlink library lacks.
+// Constants from linux/netfilter/nfnetlink_conntrack.h and nf_conntrack_common.h that the netlink library lacks. Each
+// cta constant is the type number of an attribute (a field) in a netlink message about a connection.
 const (
 	ctaProtoICMPID, ctaProtoICMPType, ctaProtoICMPCode       = 4, 5, 6
 	ctaProtoICMPv6ID, ctaProtoICMPv6Type, ctaProtoICMPv6Code = 7, 8, 9
 	ctaCounterPackets, ctaCounterBytes                       = 1, 2
 	ctaTCPState                                              = 1
 
-	tcpSynSent = 1
+	tcpSynSent = 1 // TCP state: the first SYN has had no answer yet
 
 	statusSeenReply = 0x02 // a packet was seen in the reply direction
 	statusAssured   = 0x04 // the kernel does not evict the entry when the table is full
@@ -37,7 +38,7 @@ const (
 type Tuple struct {
 	Protocol           uint8
 	Src, Dst           netip.AddrPort
-	ICMPID             uint16
+	ICMPID             uint16 // pairs a request, such as a ping, with its reply
 	ICMPType, ICMPCode uint8
 }
 
@@ -49,16 +50,17 @@ type Entry struct {
 	// Orig has the addresses of the first packet, and Reply the addresses that replies have. Without NAT, Reply is Orig
 	// with source and destination swapped.
 	Orig, Reply Tuple
-	// State records which interfaces have admitted the connection. The kernel stores it in the entry's labels.
+	// State records which guests' network interfaces have let the connection through their firewall rules. The kernel
+	// stores it in the entry's labels, 128 bits that firewall rules can set and test.
 	State plan.State
 
-	key, id        []byte // raw netlink attributes that identify the entry in later requests
-	status         uint32
+	key, id        []byte // the raw Orig tuple and the kernel's ID, which identify the entry in later requests
+	status         uint32 // bits such as statusSeenReply
 	timeoutSeconds uint32 // the time until the entry expires
-	tcpState       uint8
-	mark           uint32
-	counted        bool // accounting was enabled when the connection began, so the counters are valid
-	sent, replied  Count
+	tcpState       uint8  // in the kernel's numbering, such as tcpSynSent
+	mark           uint32 // set by firewall rules: the IPv4 address of the load balancer that must get the replies, or 0
+	counted        bool   // accounting was enabled when the connection began, so the counters are valid
+	sent, replied  Count  // the counters, in the directions of Orig and Reply
 }
 
 // List returns all IPv4 and IPv6 entries.
@@ -81,7 +83,7 @@ func List() ([]Entry, error) {
 	return out, nil
 }
 
-// Event parses a message from a socket that subscribes to connection tracking events. ended is true if the entry was
+// ParseEvent parses a message from a socket that subscribes to connection tracking events. ended is true if the entry was
 // deleted. ok is false for other messages.
 func Event(kind uint16, body []byte) (e Entry, ended, ok bool) {
 	if kind>>8 != unix.NFNL_SUBSYS_CTNETLINK {
@@ -94,8 +96,8 @@ func Event(kind uint16, body []byte) (e Entry, ended, ok bool) {
 // Answered reports whether the connection has seen a reply.
 func (e Entry) Answered() bool { return e.status&statusSeenReply != 0 }
 
-// Forwarded returns the connection as the firewall's FORWARD chain sees it: after destination NAT and before source
-// NAT. The destination is therefore the source of the replies.
+// Forwarded returns the connection as the firewall's FORWARD chain sees it: the destination is already translated by
+// NAT, but the source is not. The translated destination is taken from Reply, where it is the source.
 func (e Entry) Forwarded() plan.Flow {
 	o := e.Orig
 	f := plan.Flow{
@@ -117,7 +119,7 @@ func (e Entry) Forwarded() plan.Flow {
 func (e Entry) Delete() error {
 	req := request(nl.IPCTNL_MSG_CT_DELETE, unix.NLM_F_ACK, familyOf(e.Orig.Src))
 	req.AddData(nl.NewRtAttr(nl.CTA_TUPLE_ORIG|unix.NLA_F_NESTED, e.key))
-	if e.id != nil { // the ID protects a newer connection with the same addresses
+	if e.id != nil { // with the ID, a newer connection with the same addresses is not deleted by mistake
 		req.AddData(nl.NewRtAttr(nl.CTA_ID, e.id))
 	}
 
@@ -141,7 +143,8 @@ func (e Entry) SetState(state plan.State) error {
 	return err
 }
 
-// labelsAttr encodes the labels as the kernel stores them on the little-endian processors that Mica runs on.
+// labelsAttr returns the netlink attribute that sets an entry's labels. Its byte order is right only on little-endian
+// processors, which are all that Mica runs on.
 func labelsAttr(state plan.State) *nl.RtAttr { return nl.NewRtAttr(nl.CTA_LABELS, state[:]) }
 
 // find returns the entry to which packets from one address and port to another belong, in either direction.
@@ -168,6 +171,7 @@ func familyOf(a netip.AddrPort) uint8 {
 	return unix.AF_INET
 }
 
+// request returns a netlink request with a connection tracking command, and no attributes yet.
 func request(cmd, flags int, family uint8) *nl.NetlinkRequest {
 	req := nl.NewNetlinkRequest(unix.NFNL_SUBSYS_CTNETLINK<<8|cmd, flags)
 	req.AddData(&nl.Nfgenmsg{NfgenFamily: family, Version: nl.NFNETLINK_V0})
@@ -238,5 +242,6 @@ func bigEndian(b []byte) (n uint64) {
 	return n
 }
 
+// be16 and be32 encode a number in big-endian byte order.
 func be16(v uint16) []byte { return binary.BigEndian.AppendUint16(nil, v) }
 func be32(v uint32) []byte { return binary.BigEndian.AppendUint32(nil, v) }

@@ -29,20 +29,20 @@ type Flow struct {
 type Reject struct {
 	Protocol uint8
 	Src, Dst netip.AddrPort
-	Bytes    int
+	Bytes    int // the size of the IP packet
 	TCPFlags uint8
 }
 
 // FlowWatch has the callbacks through which WatchFlows reports a VPC's traffic. They are all called from one goroutine.
 type FlowWatch struct {
 	Ended    func(Flow)   // a connection has ended, with these final counters
-	Rejected func(Reject) // a packet was dropped; only in a VPC whose plan has LogFlows
+	Rejected func(Reject) // a packet was dropped; called only if flow logging is on for the VPC
 	Lost     func()       // events were lost because the socket's buffer overflowed
 	Ready    func()       // the watch has started and misses no later event; may be nil
 }
 
-// Flows lists the connections that have counters. Those that began before the VPC's plan had
-// LogFlows have none.
+// Flows lists the connections that have traffic counters. The kernel does not count for connections that began before
+// flow logging was turned on.
 func Flows() (out []Flow, err error) {
 	list, err := List()
 	for _, e := range list {
@@ -140,19 +140,20 @@ func WatchFlows(ctx context.Context, namespace string, w FlowWatch) error {
 	}
 }
 
-// Constants from linux/netfilter/nfnetlink_log.h.
+// Constants from linux/netfilter/nfnetlink_log.h. They belong to NFLOG, with which firewall rules send copies of
+// packets to a program.
 const (
-	nfulnlPacket     = 0
-	nfulnlConfig     = 1
-	nfulaCfgCmd      = 1
-	nfulaCfgMode     = 2
-	nfulaPayload     = 9
-	nfulnlCmdBind    = 1
-	nfulnlCopyPacket = 2
+	nfulnlPacket     = 0 // message type: a logged packet
+	nfulnlConfig     = 1 // message type: a configuration request
+	nfulaCfgCmd      = 1 // attribute: a command
+	nfulaCfgMode     = 2 // attribute: how much of each packet to copy
+	nfulaPayload     = 9 // attribute: the packet's bytes
+	nfulnlCmdBind    = 1 // command: subscribe to a group
+	nfulnlCopyPacket = 2 // copy mode: the packet's content, not only its metadata
 )
 
-// bindLog subscribes a socket to an NFLOG group. The firewall's NFLOG rules then send the socket the first
-// plan.RejectSize bytes of each packet that they match.
+// bindLog subscribes a socket to an NFLOG group, a numbered channel. The firewall rules that log to that group then
+// send the socket the first plan.RejectSize bytes of each packet that they match.
 func bindLog(f *os.File, group uint16) error {
 	config := func(attr int, value []byte) []byte {
 		req := nl.NewNetlinkRequest(unix.NFNL_SUBSYS_ULOG<<8|nfulnlConfig, 0)

@@ -24,20 +24,22 @@ type MigratedFlow struct {
 	State     uint8          `json:"state,omitempty"` // the TCP state, in the kernel's numbering
 	Status    uint32         `json:"status"`          // the kernel's status bits, such as "seen reply" and "assured"
 	Seconds   uint32         `json:"seconds"`         // the time until the entry expires
-	Mark      uint32         `json:"mark,omitempty"`  // identifies the load balancer node that must get the replies
-	// Labels record which interfaces have admitted the connection. A host of an earlier release sends none.
+	Mark      uint32         `json:"mark,omitempty"`  // the address of the load balancer that must get the replies, or 0
+	// Labels are bits in the entry that record which guests' network interfaces have let the connection through their
+	// firewall rules. A host with an earlier release of Mica sends none.
 	Labels plan.State `json:"labels,omitzero"`
 }
 
-// Attributes and flags of linux/netfilter/nfnetlink_conntrack.h and nf_conntrack_common.h.
+// Constants from linux/netfilter/nfnetlink_conntrack.h and nf_conntrack_common.h. Each cta constant is the type number
+// of an attribute (a field) in a netlink message about a connection.
 const (
-	ctaNATSrc, ctaNATDst             = 6, 13
-	ctaNATMinIP, ctaNATMaxIP         = 1, 2
-	ctaNATMinIPv6, ctaNATMaxIPv6     = 4, 5
-	ctaNATProto                      = 3
-	ctaPortMin, ctaPortMax           = 1, 2
-	ctaTCPFlagsOrig, ctaTCPFlagReply = 4, 5
-	tcpLiberal                       = 0x08 // do not check TCP windows, because this host has not seen the handshake
+	ctaNATSrc, ctaNATDst             = 6, 13 // the translation of the source, and of the destination
+	ctaNATMinIP, ctaNATMaxIP         = 1, 2  // within a translation: the range of IPv4 addresses to use
+	ctaNATMinIPv6, ctaNATMaxIPv6     = 4, 5  // the same for IPv6
+	ctaNATProto                      = 3     // within a translation: holds the range of ports
+	ctaPortMin, ctaPortMax           = 1, 2  // that range's first and last port
+	ctaTCPFlagsOrig, ctaTCPFlagReply = 4, 5  // the TCP tracking flags of each direction
+	tcpLiberal                       = 0x08  // flag: do not check sequence numbers, because this host missed the handshake
 )
 
 // A Filter selects connections, and returns the labels that each selected connection keeps.
@@ -81,7 +83,7 @@ func (e Entry) MigratedFlow() (c MigratedFlow, ok bool) {
 func (c *MigratedFlow) Restore() error {
 	merged := *c
 
-	// A packet can create an entry between any two of these requests.
+	// Retry, because a packet can recreate the conflicting entry after merge has deleted it.
 	for range 5 {
 		_, err := merged.createRequest().Execute(unix.NETLINK_NETFILTER, 0)
 		if !errors.Is(err, unix.EEXIST) {
@@ -95,11 +97,12 @@ func (c *MigratedFlow) Restore() error {
 	return errors.New("another entry with the same addresses keeps appearing")
 }
 
-// merge resolves a conflict with an existing entry for the same connection. If that entry's labels show that an
-// endpoint on this host has seen the whole connection, the entry stays, gains c's labels, and done is true.
+// merge resolves a conflict with an existing entry for the same connection. If that entry's labels show that the
+// connection's source or destination is a guest on this host, the entry has seen both directions. It stays, gains c's
+// labels, and done is true.
 //
 // Any other entry is incomplete: it comes from a router that sees only one direction, or from a packet that arrived
-// before the guest. Such an entry is deleted, and c gains its labels.
+// before the migrating guest. Such an entry is deleted, c gains its labels, and the caller must create the entry again.
 func (c *MigratedFlow) merge() (done bool, err error) {
 	// With translated addresses, only one of the two directions may match.
 	existing, found, err := find(c.Protocol, c.From, c.To)
@@ -141,6 +144,7 @@ func (c *MigratedFlow) applyFilter(filter Filter) (selected bool) {
 	return selected
 }
 
+// valid reports whether the connection is TCP or UDP, and all its addresses are of one IP version.
 func (c *MigratedFlow) valid() bool {
 	otherFamily := func(a netip.AddrPort) bool { return a.Addr().BitLen() != c.From.Addr().BitLen() }
 	return (c.Protocol == unix.IPPROTO_TCP || c.Protocol == unix.IPPROTO_UDP) &&
@@ -181,6 +185,7 @@ func (c *MigratedFlow) createRequest() *nl.NetlinkRequest {
 	return req
 }
 
+// tupleAttr returns the netlink attribute with the protocol, addresses and ports of one direction of a connection.
 func tupleAttr(kind int, protocol uint8, from, to netip.AddrPort) *nl.RtAttr {
 	t := nl.NewRtAttr(kind|unix.NLA_F_NESTED, nil)
 	ip := t.AddRtAttr(nl.CTA_TUPLE_IP|unix.NLA_F_NESTED, nil)
@@ -199,6 +204,8 @@ func tupleAttr(kind int, protocol uint8, from, to netip.AddrPort) *nl.RtAttr {
 	return t
 }
 
+// natAttr returns the netlink attribute that translates a connection's source or destination, as kind says, to one
+// address and port.
 func natAttr(kind int, to netip.AddrPort) *nl.RtAttr {
 	n := nl.NewRtAttr(kind|unix.NLA_F_NESTED, nil)
 	first, last := ctaNATMinIP, ctaNATMaxIP

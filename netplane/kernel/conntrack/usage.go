@@ -7,7 +7,8 @@ import (
 	"strings"
 )
 
-// Usage returns the number of entries in the table, and the number that it can hold. It is much cheaper than List.
+// Usage returns the number of entries in the kernel's connection table, and the number that it can hold. It is much
+// cheaper than listing the entries.
 func Usage() (count, capacity int, err error) {
 	if count, err = readSetting("nf_conntrack_count"); err != nil {
 		return 0, 0, err
@@ -16,6 +17,7 @@ func Usage() (count, capacity int, err error) {
 	return count, capacity, err
 }
 
+// readSetting returns the value of one of netfilter's numeric sysctls.
 func readSetting(name string) (int, error) {
 	text, err := os.ReadFile("/proc/sys/net/netfilter/" + name)
 	if err != nil {
@@ -29,5 +31,6 @@ func readSetting(name string) (int, error) {
 	return n, nil
 }
 
-// Assured reports whether the entry stays when the table is full. The kernel evicts the others, such as those of a SYN flood.
+// Assured reports whether the kernel considers the connection established, and so keeps its entry when the table is
+// full. Other entries, such as those of a SYN flood, may be evicted.
 func (e Entry) Assured() bool { return e.status&statusAssured != 0 }

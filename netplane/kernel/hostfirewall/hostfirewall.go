@@ -20,7 +20,7 @@ import (
 	"github.com/micacloud/mica/netplane/kernel"
 )
 
-// Manager is the program with which the owner changes a firewall.
+// Manager is the program with which the host's administrator changes a firewall.
 type Manager string
 
 // The managers that can be recognized from their rules.
@@ -32,7 +32,7 @@ const (
 	IPTablesLegacy Manager = "iptables-legacy"
 )
 
-// Program returns the name of an iptables manager's program for IPv4 or IPv6.
+// Program returns the command for IPTables or IPTablesLegacy, such as iptables for IPv4 and ip6tables for IPv6.
 func (m Manager) Program(ipv6 bool) string {
 	if ipv6 {
 		return strings.Replace(string(m), "ip", "ip6", 1)
@@ -43,8 +43,8 @@ func (m Manager) Program(ipv6 bool) string {
 // Firewall is one set of rules for incoming packets. A packet must pass all of a host's firewalls.
 type Firewall struct {
 	Manager Manager
-	// Chains are the input chains of an nftables table, in the notation of the nft command. It is empty for an iptables
-	// firewall.
+	// Chains names the firewall's lists of rules for incoming packets, as "FAMILY TABLE CHAIN" in the notation of the
+	// nft command. It is empty for an iptables firewall.
 	Chains []string
 
 	restoreCommands []invocation // the commands that recreate the firewall, in order
@@ -106,10 +106,11 @@ func List(ctx context.Context, prefix string, ipv6 bool) ([]Firewall, error) {
 // not have it, or the kernel would delete the copy when nft exits.
 var ownerFlag = regexp.MustCompile(`(?m)^\s*flags owner.*$`)
 
-// filtersInput matches a saved table in which INPUT has a rule or drops by default.
+// filtersInput matches the output of iptables-save if the INPUT chain has a rule or drops by default.
 var filtersInput = regexp.MustCompile(`(?m)^(:INPUT DROP|-A INPUT) `)
 
-// iptablesFirewalls returns the filter table of iptables, and also the filter table of iptables-legacy if it is in use.
+// iptablesFirewalls returns the firewalls in iptables' filter table, if that can refuse incoming packets. The kernel
+// has a separate table for the older iptables-legacy, which is included if it is in use.
 func iptablesFirewalls(ctx context.Context, prefix string, ipv6 bool) (all []Firewall, err error) {
 	managers := []Manager{IPTables}
 	names := "ip_tables_names"
