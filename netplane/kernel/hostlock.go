@@ -17,7 +17,8 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// HostLock gives one process the exclusive right to manage the guests and networks with a name prefix on this host.
+// HostLock gives one process the exclusive right to manage a Mica installation's guests and networks on this host. An
+// installation is identified by its name prefix, with which the names of all its guests and networks begin.
 type HostLock struct{ f *os.File }
 
 // Close releases the lock. The kernel also releases it when the process exits or is killed.
@@ -32,7 +33,7 @@ func (l *HostLock) Close() error {
 type Owner struct {
 	PID     int    // 0 if the process is not visible, for example because it is in another container
 	Command string // the command line, without any argument that could be a secret
-	uid     int
+	uid     int    // the ID of the user who runs the process
 }
 
 // String describes the process for an error message.
@@ -54,26 +55,26 @@ func (e *InUseError) Error() string {
 	return fmt.Sprintf("%s already manages the guests and networks with the name prefix %q on this host", e.Owner, e.Prefix)
 }
 
-// mayBeMica reports whether the process could be a Mica agent. Any user can bind the lock's name, so the processes of
-// other unprivileged users do not count.
+// mayBeMica reports whether the process could be a Mica agent: it is invisible, or runs as root or as the current user.
+// The check is needed because any user can bind the lock's socket name.
 func (o Owner) mayBeMica() bool { return o.PID == 0 || o.uid == 0 || o.uid == os.Geteuid() }
 
 const (
 	// lockTimeout is how long LockHost waits for a previous owner to exit.
 	lockTimeout       = 3 * time.Second
-	lockRetryInterval = 50 * time.Millisecond
+	lockRetryInterval = 50 * time.Millisecond // the pause between attempts to take the lock
 )
 
 // LockHost takes the lock for a name prefix on this host, or returns an *InUseError. A process must hold the lock
 // before it changes the prefix's networks. Otherwise two agents would remove each other's objects, because each removes
-// everything that is not in its own plan.
+// everything with that prefix that it did not ask for.
 //
-// The lock is an abstract Unix socket, which is bound but never listens. Unlike a lock file, it belongs to the network
-// namespace, as the protected objects do, and does not depend on which directories a process can see. The kernel
-// removes it when its process ends.
+// The lock is an abstract Unix socket (one with a name but no file), which is bound but never listens. Unlike a lock
+// file, it belongs to the network namespace, as the protected objects do, and does not depend on which directories a
+// process can see. The kernel removes it when its process ends.
 //
-// Earlier releases took no lock, so a process that serves instance metadata in one of the prefix's namespaces also
-// counts as the owner.
+// Earlier releases took no lock. Their agents are recognized by the instance metadata server that they run in each
+// VPC's namespace.
 func LockHost(ctx context.Context, prefix string) (*HostLock, error) {
 	if prefix == "" {
 		prefix = plan.DefaultPrefix
@@ -92,6 +93,7 @@ func LockHost(ctx context.Context, prefix string) (*HostLock, error) {
 	}
 }
 
+// tryLock makes one attempt to take the lock. It returns an *InUseError if another agent manages the prefix.
 func tryLock(prefix string) (*HostLock, error) {
 	l, err := bindLock(lockName(prefix))
 	if err != nil {
@@ -128,6 +130,7 @@ func HostOwner(prefix string) (Owner, bool) {
 	return o, ok
 }
 
+// lockName returns the name of the lock's socket. The "@" makes it abstract.
 func lockName(prefix string) string { return "@mica/host/" + prefix }
 
 // bindLock binds the lock's socket. It returns nil without an error if another process has bound the name.
@@ -188,7 +191,8 @@ func metadataServerOwner(prefix string) (Owner, bool, error) {
 	return Owner{}, false, nil
 }
 
-// socketOwner finds a process that has a socket open.
+// socketOwner finds a process that has the socket with the given inode number open. It returns the zero Owner if no
+// visible process does.
 func socketOwner(inode string) Owner {
 	fds, _ := filepath.Glob("/proc/[0-9]*/fd/*") // the pattern is valid, so Glob cannot fail
 	for _, fd := range fds {
@@ -212,8 +216,9 @@ func socketOwner(inode string) Owner {
 	return Owner{}
 }
 
-// publicCommand returns the program, the subcommand, and the flags that identify the cloud that a process serves. Other
-// flags can contain keys, tokens and passwords, and the result goes into errors and support bundles.
+// commandWithoutSecrets returns a command line with only the program, the subcommand, and the flags that identify the
+// installation. Other flags can contain keys, tokens and passwords, and the result goes into errors and support
+// bundles.
 func publicCommand(args []string) string {
 	var shown []string
 	for n, arg := range args {

@@ -18,7 +18,7 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// addressFamily returns the number that netlink uses for a family.
+// addressFamily returns the number that netlink uses for an IP version.
 func addressFamily(f plan.Family) int {
 	if f == plan.IPv6 {
 		return unix.AF_INET6
@@ -26,18 +26,19 @@ func addressFamily(f plan.Family) int {
 	return unix.AF_INET
 }
 
-// applyFilters writes a VPC's sysctls, sets and rules, in the calling thread's namespace. It returns the sets as they
-// were before, and whether any table changed.
+// applyFilters writes a VPC's sysctls, ipsets (address sets to which rules refer) and firewall rules, in the calling
+// thread's namespace. It returns the ipsets as they were before, and whether any table of rules changed.
 //
-// The ebtables rules may admit IPv6 frames only while all IPv6 filters exist. When a VPC loses its last IPv6 block, the
-// tables therefore change first, and the sysctls and the nftables rules of plan.Guard6 afterwards.
+// The bridges' firewall (ebtables) may admit IPv6 frames only while the filters for IPv6 exist, or guests could send
+// unchecked packets. When a VPC loses its last IPv6 CIDR block, the tables therefore change first. The sysctls and
+// n.Guard6, the nftables rules that check IPv6 addresses, change afterwards.
 func (k *Kernel) applyFilters(ctx context.Context, n plan.Namespace) (before setState, changed bool, err error) {
 	if before, err = k.growSets(n); err != nil {
 		return nil, false, err
 	}
 
-	// The IPv6 sets are created first and destroyed last. If they exist, an earlier agent process may have left IPv6
-	// rules.
+	// The VPC has no IPv6 now, but its IPv6 ipsets exist. Those are created first and destroyed last, so IPv6 rules may
+	// remain too, even from before the agent restarted. Remove them.
 	if n.Guard6 == nil && before.hasIPv6() {
 		s := k.tableCache(n.Name)
 		s.ipv6, s.valid = true, false
@@ -66,7 +67,8 @@ func (k *Kernel) applyFilters(ctx context.Context, n plan.Namespace) (before set
 	return before, changed || wrote, err
 }
 
-// amendGuard6 rewrites the IPv6 address checks if they differ between two plans of a VPC.
+// amendGuard6 rewrites the nftables rules that check a VPC's IPv6 addresses, if they differ between the old plan was
+// and the new plan n.
 func (k *Kernel) amendGuard6(was, n plan.Namespace) error {
 	if reflect.DeepEqual(was.Guard6, n.Guard6) {
 		return nil
@@ -90,7 +92,8 @@ func SupportsIPv6() error {
 	return err
 }
 
-// testIPv6 writes the IPv6 filters of a small VPC in a temporary network namespace.
+// testIPv6 returns an error if this host lacks something that IPv6 needs. To find out, it writes the IPv6 filters of a
+// small VPC in a temporary network namespace.
 func testIPv6() error {
 	if _, err := os.Stat(sysctlDir + "net/ipv6"); err != nil {
 		return errors.New("the kernel has no IPv6; remove ipv6.disable=1 from its command line")
@@ -124,9 +127,11 @@ func testIPv6() error {
 	return nil
 }
 
-// tryIPv6 writes one of each kind of IPv6 object into the calling thread's namespace.
+// writeIPv6Objects writes the ipsets, IPv6 firewall rules and routing rules of n into the calling thread's namespace,
+// and returns the first failure.
 func tryIPv6(ctx context.Context, n plan.Namespace) error {
-	// With legacyIPTables set, ip6tables-restore waits for the xtables lock. The nf_tables backend ignores that option.
+	// Set legacyIPTables, so that an ip6tables-restore with the old backend waits for its global lock instead of
+	// failing. The new backend ignores the option to wait.
 	k := &Kernel{legacyIPTables: true, log: slog.New(slog.DiscardHandler), tables: map[string]*tableState{}}
 	n.Name = ""
 
@@ -146,7 +151,8 @@ func tryIPv6(ctx context.Context, n plan.Namespace) error {
 	return k.applyRoutingRules(n)
 }
 
-// sampleHost returns the input for testIPv6: a VPC with IPv4, IPv6, and an instance that acts as a router.
+// sampleHost returns the host description from which testIPv6 builds its plan: one VPC with IPv4, IPv6, and an instance
+// that acts as a router.
 func sampleHost() plan.Host {
 	const subnet, router, group = "subnet-00000001", "eni-00000001", "sg-00000001"
 	block, block6 := netip.MustParsePrefix("10.0.0.0/24"), netip.MustParsePrefix("2001:db8::/64")

@@ -16,13 +16,16 @@ import (
 // hostTables are the host's iptables tables that contain Mica's chains.
 var hostTables = []string{"filter", "nat"}
 
-// hostChains are the host's built-in chains that jump to Mica's chains.
+// hostChains are the host's built-in iptables chains that get a jump: a rule that sends packets through one of Mica's
+// chains.
 var hostChains = []string{"INPUT", "FORWARD", "POSTROUTING"}
 
-// otherMicaJump matches a jump to a chain of another Mica installation on this host. Such a jump may precede this
-// installation's jump.
+// otherMicaJump matches a jump to a chain of any Mica installation, such as a second one on this host. Such a jump need
+// not be moved behind this installation's jump.
 var otherMicaJump = regexp.MustCompile(`^-j [A-Z][A-Z0-9-]*-(FORWARD|INPUT|POSTROUTING)$`)
 
+// isOtherMicaJump reports whether a rule matches otherMicaJump. It excludes Docker's chains, whose names have the same
+// form.
 func isOtherMicaJump(rule string) bool {
 	return otherMicaJump.MatchString(rule) && !strings.HasPrefix(rule, "-j DOCKER")
 }
@@ -30,21 +33,22 @@ func isOtherMicaJump(rule string) bool {
 // jumpChanges are the differences between the actual and the planned jumps. A jump is a rule in one of the host's
 // built-in chains that sends packets through one of Mica's chains.
 type jumpChanges struct {
-	obsolete  []plan.Jump // not in the plan; one entry for each copy
-	missing   []plan.Jump
-	misplaced []misplacedJump
+	obsolete  []plan.Jump     // not in the plan; one entry for each copy
+	missing   []plan.Jump     // in the plan, but not in the kernel
+	misplaced []misplacedJump // in the kernel, but to be moved to the front of their chains
 }
 
 // misplacedJump is a planned jump that follows another program's rule, or exists more than once.
 type misplacedJump struct {
 	plan.Jump
-	copies int
+	copies int // how many times the jump is in its chain
 }
 
 func (c jumpChanges) none() bool { return len(c.obsolete)+len(c.missing)+len(c.misplaced) == 0 }
 
-// diffJumps returns the changes that put each of Mica's jumps before all rules of other programs. Otherwise a rule of
-// Docker or firewalld could accept or drop a guest's packet first.
+// diffJumps compares the planned jumps in r with the host's rules in read. It returns the changes that put each of
+// Mica's jumps before all rules of other programs, so that no rule of Docker or firewalld can accept or drop a guest's
+// packet first.
 func diffJumps(r plan.HostNamespace, read savedTables) jumpChanges {
 	var c jumpChanges
 	for _, table := range hostTables {
@@ -78,8 +82,8 @@ func diffJumps(r plan.HostNamespace, read savedTables) jumpChanges {
 	return c
 }
 
-// moves returns the input of iptables-restore that moves a table's misplaced jumps to the front, and their names.
-// A move must be one transaction: between a separate delete and insert, guests could reach the host.
+// moveCommands returns the input for iptables-restore that moves a table's misplaced jumps to the front, and the names
+// of those jumps. A move must be one transaction: between a separate delete and insert, guests could reach the host.
 func (c jumpChanges) moves(table string) (input string, names []string) {
 	for _, j := range c.misplaced {
 		if j.Table == table {
@@ -90,6 +94,7 @@ func (c jumpChanges) moves(table string) (input string, names []string) {
 	return input, names
 }
 
+// jumpName describes a jump for logs and errors.
 func jumpName(j plan.Jump) string { return j.Table + "/" + j.Chain + " -j " + j.To }
 
 // insertJumps adds each jump as the first rule of its chain.

@@ -1,6 +1,7 @@
-// Package kernel makes the host's network match a plan. It reads the kernel's state, compares it with the plan, and
-// changes only what differs. Only this package and its subpackages use netlink, ipset, iptables and ebtables. Package
-// netns manages network namespaces, conntrack reads and changes tracked connections, and probe sends test packets.
+// Package kernel makes the host's network match a plan: the desired devices, routes and firewall rules, which package
+// plan computes. It reads the kernel's state, compares it with the plan, and changes only what differs. Only this
+// package and its subpackages use netlink, ipset, iptables and ebtables. Package netns manages network namespaces,
+// conntrack reads and changes tracked connections, and probe sends test packets.
 //
 // Links, addresses, routes, neighbours, ipset members and tracked connections are changed over netlink, the kernel's
 // socket interface for network configuration. Firewall chains are written by iptables-restore, in one transaction for
@@ -31,52 +32,56 @@ import (
 
 // Config configures a Kernel.
 type Config struct {
-	// Prefix is the plan's Host.Prefix. Every network object whose name begins with it is treated as Mica's, and is
-	// removed if no plan contains it.
+	// Prefix begins the names of this installation's network objects, and must equal the plan's Host.Prefix. Every
+	// object with such a name is treated as Mica's, and is removed if no plan contains it.
 	Prefix string
 	// StateDir holds state that must survive a restart of the agent, such as the host's original sysctl values. The
 	// default is /run/mica.
 	StateDir string
 	Logger   *slog.Logger // nil means slog.Default
-	// EndRevoked closes an open connection permanently as soon as no rule allows it. Otherwise connections survive a
-	// rule change as they do on EC2.
+	// EndRevoked closes an open connection permanently as soon as no security group rule allows it. If it is false,
+	// most connections outlive the rule that admitted them, as they do on EC2.
 	EndRevoked bool
 }
 
-// Kernel applies plans. Its methods may be called from any goroutine; changes are
-// made one at a time.
+// Kernel configures the Linux kernel's networking to match a plan. Its methods may be called from any goroutine;
+// changes are made one at a time.
 type Kernel struct {
 	cfg            Config
 	log            *slog.Logger
-	legacyIPTables bool // iptables uses its old backend, which has no generation number
+	legacyIPTables bool // iptables uses its old backend instead of nf_tables, so no generation number reveals changes
 
 	mu            sync.Mutex
-	desired       plan.Desired
+	desired       plan.Desired              // the latest plan for the whole host
 	applied       map[string]plan.Namespace // by VPC ID; only VPCs whose plans were applied completely
-	tables        map[string]*tableState    // by namespace; "" is the host's namespace
-	counts        Counts
-	steps         []string     // the changes that the last operation made
-	crashHook     func() error // for tests: called before each step, and an error aborts the step
-	noLockedPorts bool         // for tests: simulates a kernel that silently ignores the "locked" port flag
-	inSync        bool         // the last plan was applied without errors, except errors in single VPCs
-	pendingDeltas []planDelta  // changes that Amend has made, but that are not yet merged into desired
-	// By VPC ID: the addresses whose connections may no longer be allowed; nil means all.
+	tables        map[string]*tableState    // cached firewall rules, by namespace; "" is the host's namespace
+	counts        Counts                    // the statistics that Counts returns
+	steps         []string                  // descriptions of the changes that the last operation made
+	crashHook     func() error              // for tests: called before each step, and an error aborts the step
+	noLockedPorts bool                      // for tests: simulates a kernel that cannot lock a bridge port to one MAC address
+	inSync        bool                      // the last plan was applied, except perhaps for VPCs that failed individually
+	pendingDeltas []planDelta               // partial plans that Amend has applied, but that are not yet merged into desired
+	// By VPC ID: the addresses whose open connections must be checked against changed rules; a nil set means all
+	// addresses.
 	pendingRevocations map[string]map[netip.Addr]bool
-	vpcModels          map[string]plan.VPC           // by VPC ID: the input of the last plan that was applied
-	removedRules       map[string][]plan.RemovedRule // by VPC ID: deleted security group rules that still keep connections open
-	paused             map[string][]pausedFlow       // by VPC ID: connections that resume if their rule is added again
-	savedRemovedRules  map[string][]plan.RemovedRule // the content of removedRulesFile
-	hostNetns          *os.File                      // the host's network namespace; open only while a plan is being applied
+	vpcModels          map[string]plan.VPC           // by VPC ID: the description from which the last applied plan was built
+	removedRules       map[string][]plan.RemovedRule // by VPC ID: deleted security group rules whose connections may continue
+	// By VPC ID: connections cut off by a rule's removal, which resume if the rule returns.
+	paused            map[string][]pausedFlow
+	savedRemovedRules map[string][]plan.RemovedRule // removedRules as it was last saved to disk
+	hostNetns         *os.File                      // the host's network namespace; open only while a plan is being applied
 
-	// By interface ID: service namespaces (NAT gateways, load balancer nodes, endpoints) that were applied completely.
+	// By interface ID: the services (NAT gateways, load balancers, endpoints) whose namespaces were configured
+	// completely.
 	appliedServices map[string]bool
-	lan             lanState
+	lan             lanState // the cached state of the interfaces that attach guests directly to a physical LAN
 
-	redirects       map[string]string // by namespace and port index: the traffic redirects that the port is known to have
-	warnedNoShaping bool              // the warning that this kernel cannot limit bandwidth has been logged
+	// By namespace and device index: the bandwidth-limiting devices to which a tap is known to redirect.
+	redirects       map[string]string
+	warnedNoShaping bool // the warning that this kernel cannot limit bandwidth has been logged
 
-	cannotMeter   bool       // the kernel cannot count data transfer
-	finalReadings []Transfer // the last data transfer counters of deleted namespaces
+	cannotMeter   bool       // the kernel lacks the nftables features that count traffic for billing
+	finalReadings []Transfer // the last traffic counts of deleted VPC namespaces, kept until they are reported
 }
 
 // Counts are statistics of a Kernel's work since it was created.
@@ -93,13 +98,13 @@ var (
 	// ErrNotPlanned means that an interface is not in the last applied plan, so no firewall rules would protect it.
 	// Call Apply first.
 	ErrNotPlanned = errors.New("the interface is not in any applied network plan")
-	// ErrTapBusy means that a process has the tap open.
+	// ErrTapBusy means that a process, usually QEMU, has a tap (a guest's virtual Ethernet device) open.
 	ErrTapBusy = errors.New("the tap is in use")
 )
 
 const defaultStateDir = "/run/mica"
 
-// programs lists the commands that Apply runs. Debian's packages iptables and ebtables provide them.
+// requiredPrograms lists the commands that Apply runs. Debian's packages iptables and ebtables provide them.
 var programs = []string{"iptables", "iptables-save", "iptables-restore", "ebtables-save", "ebtables-restore"}
 
 // New returns a Kernel. It checks that the required programs exist, and loads the kernel modules.
@@ -122,7 +127,7 @@ func New(cfg Config) (*Kernel, error) {
 		return nil, err
 	}
 
-	// go-iptables does not expose the backend.
+	// Ask iptables which backend it uses, legacy or nf_tables, because go-iptables does not tell.
 	version, err := exec.Command("iptables", "--version").Output()
 	if err != nil {
 		return nil, fmt.Errorf("iptables --version: %w", err)
@@ -137,10 +142,12 @@ func New(cfg Config) (*Kernel, error) {
 	return k, LoadBridgeNetfilter()
 }
 
-// LoadBridgeNetfilter loads the module that lets iptables see bridged packets in Mica's namespaces. If the module was not
-// loaded before, it is turned off in the caller's namespace, so that the host's own bridges behave as they did.
+// LoadBridgeNetfilter loads br_netfilter, the module that lets iptables see bridged packets, which the VPCs' namespaces
+// need. If the module was not loaded before, this function turns its filtering off in the caller's namespace, so that
+// the host's own bridges behave as they did.
 //
-// Call it before adding any rule with the physdev match, for which the kernel loads the module and leaves it on.
+// Call it before adding any iptables rule with "-m physdev". Such a rule makes the kernel load the module itself, with
+// filtering turned on.
 func LoadBridgeNetfilter() error {
 	const dir = "/proc/sys/net/bridge/"
 	if _, err := os.Stat(dir); err == nil {
@@ -208,7 +215,8 @@ func (k *Kernel) restoreArgs() []string {
 	return []string{"--noflush"}
 }
 
-// runCommand runs a program in the calling thread's network namespace, and returns its standard output.
+// runCommand runs a program in the calling thread's network namespace, with input as its standard input, and returns
+// its standard output.
 func (k *Kernel) runCommand(ctx context.Context, input, name string, args ...string) (string, error) {
 	k.counts.Execs++
 	cmd := exec.CommandContext(ctx, name, args...)

@@ -21,21 +21,23 @@ import (
 )
 
 // lanState caches the state of the local network interfaces. Such an interface attaches a guest directly to a physical
-// LAN instead of a VPC. All their devices are in one namespace, the LAN namespace.
+// LAN instead of a VPC. The devices of all these interfaces are in one network namespace, the LAN namespace.
 type lanState struct {
 	applied       plan.LANNamespace // the last plan whose firewall rules were written
 	noAcceptRules bool              // the host's FORWARD chains are known to have no rules that accept LAN traffic
 }
 
-// lanLinks are the devices that Mica creates in the LAN namespace, except taps.
+// lanLinkName matches the names of the bridges, macvlans, veths and VLAN devices that Mica creates in the LAN
+// namespace.
 var lanLinks = regexp.MustCompile(`^((br|mv|ve)-[0-9a-f]{11}|vl[0-9a-f]+\.[0-9]+)$`)
 
-// lanPortFlags turn off MAC learning, so that a bridge with two ports passes every frame from one port to the other.
+// lanPortFlags keep a bridge from learning which MAC is behind which of its two devices, so that it passes every frame
+// from one device to the other.
 var lanPortFlags = []nlmsg.PortFlag{{Attr: nl.IFLA_BRPORT_LEARNING, On: 0}}
 
 // ApplyLANs makes the host's local network interfaces match the given list. Each interface gets a bridge that joins the
-// guest's tap to an uplink. The uplink is a macvlan (a virtual device with its own MAC on a physical device), or a veth
-// into one of the host's bridges.
+// guest's tap (the host's end of its network card) to an uplink, which leads to the LAN. The uplink is a macvlan (a
+// virtual device with its own MAC on a physical device), or a veth (a virtual cable) into one of the host's bridges.
 //
 // An interface that fails does not affect the others. On a host without such interfaces, the call costs one system
 // call.
@@ -64,8 +66,8 @@ func (k *Kernel) ApplyLANs(ctx context.Context, interfaces []plan.LANInterface) 
 
 	var taps int
 	err = netns.In(name, func() (err error) {
-		// Remove old uplinks before the rules change, so that no guest has a macvlan together with the rules meant for
-		// a veth.
+		// Remove old uplinks before the firewall rules change. Otherwise a guest whose uplink changes from a macvlan to
+		// a veth would briefly have the macvlan with rules meant for the veth.
 		if taps, err = k.removeLANLinks(n); err != nil {
 			return err
 		}
@@ -98,7 +100,7 @@ func (k *Kernel) ApplyLANs(ctx context.Context, interfaces []plan.LANInterface) 
 	return k.removeNamespace(name)
 }
 
-// removeLANs is ApplyLANs without interfaces, but also deletes the taps that guests still have open.
+// removeLANs removes all local network interfaces and the LAN namespace, even if guests still have taps open there.
 func (k *Kernel) removeLANs(ctx context.Context) error {
 	if err := k.ApplyLANs(ctx, nil); err != nil {
 		return err
@@ -125,7 +127,7 @@ func (k *Kernel) removeLANLinks(n plan.LANNamespace) (taps int, err error) {
 			continue
 		}
 		if !wantedLANLink(n, link, links) {
-			// Deleting a VLAN device also deletes its macvlans.
+			// ENODEV is expected: deleting a VLAN device earlier in this loop also deleted its macvlans.
 			if err := k.removeLink(link, n.Name); err != nil && !errors.Is(err, unix.ENODEV) {
 				return 0, err
 			}
@@ -139,8 +141,8 @@ func (k *Kernel) removeLANLinks(n plan.LANNamespace) (taps int, err error) {
 	return taps, nil
 }
 
-// wantedLANLink reports whether a device in the LAN namespace matches the plan. A macvlan must also have the planned
-// parent device and MAC.
+// isWantedLANLink reports whether a device in the LAN namespace matches the plan. A macvlan must also have the planned
+// parent device and MAC. all lists the namespace's devices.
 func wantedLANLink(n plan.LANNamespace, link netlink.Link, all []netlink.Link) bool {
 	a := link.Attrs()
 	if slices.ContainsFunc(n.VLANs, func(v plan.VLANLink) bool { return v.Name == a.Name }) {
@@ -152,7 +154,7 @@ func wantedLANLink(n plan.LANNamespace, link netlink.Link, all []netlink.Link) b
 		case a.Name != p.Uplink.Name:
 			return a.Name == p.Tap || a.Name == p.Bridge.Name
 		case p.Uplink.Kind == plan.KindVeth:
-			return true // createUplink moves its peer to the right bridge
+			return true // even on the wrong host bridge: createUplink corrects that
 		case p.VLAN == "":
 			// A NetNsID of 0 or more means that the parent is in another namespace.
 			return a.NetNsID >= 0 && a.ParentIndex == lowestDevice(p.Device) && bytes.Equal(a.HardwareAddr, p.MAC)
@@ -162,7 +164,7 @@ func wantedLANLink(n plan.LANNamespace, link netlink.Link, all []netlink.Link) b
 	})
 }
 
-// lowestDevice returns the index that the kernel reports as the parent of a macvlan that is created on device. If
+// macvlanParent returns the index that the kernel reports as the parent of a macvlan that is created on device. If
 // device is itself a macvlan, the kernel uses the physical device below it.
 func lowestDevice(device plan.HostLink) int {
 	if device.Kind != plan.KindMacvlan {
@@ -176,8 +178,8 @@ func hasLink(namespace, name string) bool {
 	return netns.In(namespace, func() error { _, err := netlink.LinkByName(name); return err }) == nil
 }
 
-// createIn creates a device directly in the named namespace. The device's parent or peer is in the calling thread's
-// namespace.
+// createIn creates the device that the function link describes, directly in the named namespace. The device's parent,
+// or its other end, is in the calling thread's namespace. name is used only for the log.
 func (k *Kernel) createIn(namespace, name string, link func(netlink.NsFd) netlink.Link) error {
 	ns, err := netns.Open(namespace)
 	if err != nil {
@@ -187,7 +189,8 @@ func (k *Kernel) createIn(namespace, name string, link func(netlink.NsFd) netlin
 	return k.runStep("create link "+name+in(namespace), func() error { return netlink.LinkAdd(link(netlink.NsFd(ns.Fd()))) })
 }
 
-// applyVLAN creates a VLAN device and brings it up. It runs in the host's namespace.
+// applyVLAN creates a VLAN device in the named namespace, and brings it up. It runs in the host's namespace, where the
+// parent device is.
 func (k *Kernel) applyVLAN(v plan.VLANLink, namespace string) error {
 	if !hasLink(namespace, v.Name) {
 		err := k.createIn(namespace, v.Name, func(ns netlink.NsFd) netlink.Link {
@@ -198,7 +201,7 @@ func (k *Kernel) applyVLAN(v plan.VLANLink, namespace string) error {
 		}
 	}
 	if !v.Parent.Up {
-		return nil // the kernel refuses to bring it up before its parent
+		return nil // the kernel refuses to bring a VLAN device up while its parent is down
 	}
 	return netns.In(namespace, func() error {
 		link, err := netlink.LinkByName(v.Name)
@@ -236,12 +239,12 @@ func (k *Kernel) createUplink(p plan.LANPort, namespace string) error {
 	})
 }
 
-// applyLANVeth creates a veth uplink, and attaches its peer to the host's existing bridge for the LAN. It runs in the
-// host's namespace.
+// applyLANVeth creates a veth uplink, and attaches its other end to the host's existing bridge for the LAN. It runs in
+// the host's namespace.
 func (k *Kernel) applyLANVeth(p plan.LANPort, namespace string) error {
 	u := p.Uplink
 	if !hasLink(namespace, u.Name) {
-		// Left over from a LAN namespace that was deleted but is still in use.
+		// The host's end may still exist, if an earlier LAN namespace was deleted while a process was using it.
 		if stale, err := netlink.LinkByName(u.Peer); err == nil {
 			if err := k.runStep("delete link "+u.Peer, func() error { return netlink.LinkDel(stale) }); err != nil {
 				return err
@@ -282,12 +285,13 @@ func (k *Kernel) applyLANPort(p plan.LANPort, namespace string) error {
 	if uplink, err := netlink.LinkByName(p.Uplink.Name); p.Uplink.Name != "" && err == nil {
 		uplinkErr = k.joinLANBridge(uplink, bridge, p, namespace)
 	}
-	if tap, err := netlink.LinkByName(p.Tap); err == nil { // otherwise MoveTap adds the tap later
+	if tap, err := netlink.LinkByName(p.Tap); err == nil { // if the tap is not here yet, MoveTap attaches it later
 		return errors.Join(uplinkErr, k.joinLANBridge(tap, bridge, p, namespace))
 	}
 	return uplinkErr
 }
 
+// applyLANBridge creates an interface's bridge if it is missing, brings it up, and returns it.
 func (k *Kernel) applyLANBridge(p plan.LANPort, namespace string) (netlink.Link, error) {
 	bridge, err := netlink.LinkByName(p.Bridge.Name)
 	if _, missing := errors.AsType[netlink.LinkNotFoundError](err); missing {
@@ -322,8 +326,8 @@ func (k *Kernel) joinLANBridge(link, bridge netlink.Link, p plan.LANPort, namesp
 		}
 	}
 
-	// The macvlan has the guest's MAC address, so the bridge would treat frames for the guest as its own. A static
-	// entry for the tap replaces the bridge's local entry for that address.
+	// The macvlan has the guest's MAC address. A bridge treats frames for the MAC of an attached device as its own, and
+	// would not forward them. A static forwarding entry sends them to the tap instead.
 	if a.Name == p.Tap {
 		if err := k.applyFDB(a.Index, plan.Port{Name: p.Tap, MAC: p.MAC}, state.fdb[a.Index], namespace); err != nil {
 			return err
@@ -333,7 +337,8 @@ func (k *Kernel) joinLANBridge(link, bridge netlink.Link, p plan.LANPort, namesp
 	return k.applyLink(link, nil, p.Bridge.MTU, namespace)
 }
 
-// moveLANTap is MoveTap for a local network interface. It succeeds without an uplink.
+// moveLANTap moves a local network interface's tap into the LAN namespace, and attaches it to its bridge. It succeeds
+// even if the uplink is missing.
 func (k *Kernel) moveLANTap(p plan.LANPort) error {
 	namespace := k.lan.applied.Name
 	if err := k.moveLink(p.Tap, namespace); err != nil {
@@ -352,8 +357,9 @@ func (k *Kernel) moveLANTap(p plan.LANPort) error {
 	})
 }
 
-// applyLANAccept adds or removes the rules in the host's FORWARD chains that accept the IPv4 and IPv6 traffic of veth
-// uplinks. With br_netfilter, bridged frames pass those chains, whose policy may be DROP.
+// applyLANAccept adds (if wanted) or removes the rules in the host's FORWARD chains that accept the IPv4 and IPv6
+// traffic of veth uplinks. If the module br_netfilter is active, frames on the host's bridges pass those chains, which
+// may drop them by default.
 func (k *Kernel) applyLANAccept(ctx context.Context, wanted bool) error {
 	if !wanted && k.lan.noAcceptRules {
 		return nil
@@ -386,9 +392,10 @@ func (k *Kernel) applyLANAccept(ctx context.Context, wanted bool) error {
 	return nil
 }
 
-// setRule adds a rule to the FORWARD chain if wanted is true, and removes it otherwise.
+// setForwardRule adds a rule to the FORWARD chain if wanted is true, and removes it otherwise.
 func setRule(ipt *iptables.IPTables, rule []string, wanted bool) error {
-	// Exists also fails if the kernel lacks the IP version or the match module. Then there can be no rule to remove.
+	// Exists fails if the kernel lacks the IP version or a module that the rule needs. Then there can be no rule to
+	// remove.
 	present, err := ipt.Exists("filter", "FORWARD", rule...)
 	switch {
 	case err != nil && !wanted, present == wanted:
@@ -399,22 +406,25 @@ func setRule(ipt *iptables.IPTables, rule []string, wanted bool) error {
 	return ipt.Delete("filter", "FORWARD", rule...)
 }
 
-// LANPort returns the applied plan of a local network interface.
+// LANPort returns the planned devices and addresses of a local network interface. The result is false if ApplyLANs has
+// not applied that interface.
 func (k *Kernel) LANPort(eniID string) (plan.LANPort, bool) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	return k.lan.applied.Port(plan.TapName(k.cfg.Prefix, eniID))
 }
 
-// AnnounceOnLAN tells the LAN's switches that a local network interface is behind this host. It sends a RARP request from the
-// guest's MAC address, as QEMU does, because the guest's IP addresses are not known.
+// AnnounceOnLAN tells the LAN's switches that a local network interface is now on this host, by sending a broadcast
+// from the guest's MAC. Like QEMU, it sends a reverse ARP request, which needs no IP address: the guest's addresses are
+// not known.
 func (k *Kernel) AnnounceOnLAN(eniID string) error {
 	p, planned := k.LANPort(eniID)
 	if !planned || p.Uplink.Name == "" {
 		return fmt.Errorf("announce %s: %w", eniID, ErrNotPlanned)
 	}
 
-	// Ethernet, IPv4, their address lengths and "reverse request" (RFC 903), then the sender and the target.
+	// The header has the EtherType of reverse ARP, the address types (Ethernet, IPv4), their lengths, and the operation
+	// "reverse request" (RFC 903). The sender's and the target's addresses and padding follow it.
 	broadcast, header, noAddress := bytes.Repeat([]byte{0xff}, 6), []byte{0x80, 0x35, 0, 1, 8, 0, 6, 4, 0, 3}, make([]byte, 4)
 	frame := slices.Concat[[]byte](broadcast, p.MAC, header, p.MAC, noAddress, p.MAC, noAddress, make([]byte, 18))
 

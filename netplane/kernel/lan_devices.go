@@ -18,7 +18,7 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// HostLinks returns the devices of the calling thread's namespace.
+// HostLinks describes the network devices of the calling thread's namespace, which should be the host's.
 func HostLinks() (plan.HostLinks, error) {
 	links, err := nlmsg.Retry(netlink.LinkList)
 	if err != nil {
@@ -43,7 +43,7 @@ func HostLinks() (plan.HostLinks, error) {
 			Up:       a.Flags&net.FlagUp != 0, Carrier: a.RawFlags&unix.IFF_LOWER_UP != 0, Addresses: addresses[a.Index],
 			RPFilter: max(rpFilterOfAll, rpFilter(a.Name)),
 		}
-		if a.NetNsID < 0 { // otherwise the parent's index belongs to another namespace
+		if a.NetNsID < 0 { // a NetNsID of 0 or more means that the parent device is in another namespace
 			l.Parent = a.ParentIndex
 		}
 		if vlan, ok := link.(*netlink.Vlan); ok && vlan.VlanProtocol != netlink.VLAN_PROTOCOL_8021AD {
@@ -54,7 +54,8 @@ func HostLinks() (plan.HostLinks, error) {
 	return out, nil
 }
 
-// rpFilter returns a device's setting for reverse path filtering, or 0 (off) if it cannot be read.
+// rpFilter returns a device's setting for reverse path filtering, which drops packets whose source has no matching
+// route. It returns 0 (off) if the setting cannot be read.
 func rpFilter(device string) int {
 	text, _ := os.ReadFile("/proc/sys/net/ipv4/conf/" + device + "/rp_filter")
 	value, _ := strconv.Atoi(strings.TrimSpace(string(text)))
@@ -66,7 +67,7 @@ func isWireless(name string) bool {
 	return unix.Access("/sys/class/net/"+name+"/phy80211", unix.F_OK) == nil || unix.Access("/sys/class/net/"+name+"/wireless", unix.F_OK) == nil
 }
 
-// CheckLAN returns an error if guests cannot join a LAN on this host.
+// CheckLAN returns an error if this host, whose devices are links, cannot attach guests to the physical network l.
 func CheckLAN(l plan.LAN, links plan.HostLinks) error {
 	needsVLAN, err := l.Check(links)
 	switch {
@@ -80,6 +81,8 @@ func CheckLAN(l plan.LAN, links plan.HostLinks) error {
 	return nil
 }
 
+// These functions report whether the kernel cannot create VLAN devices, or macvlans (virtual devices with their own MAC
+// on a physical device). Each tests the kernel only once.
 var (
 	lacksVLANs = sync.OnceValue(func() bool {
 		return lacksLinkType(func(a netlink.LinkAttrs) netlink.Link { return &netlink.Vlan{LinkAttrs: a, VlanId: 1} })
@@ -89,8 +92,8 @@ var (
 	})
 )
 
-// lacksLinkType reports whether the kernel lacks support for a type of device. It tries to create such a device in a
-// temporary namespace.
+// lacksLinkType reports whether the kernel lacks support for the type of device that the function link describes. It
+// tries to create such a device in a temporary namespace.
 func lacksLinkType(link func(netlink.LinkAttrs) netlink.Link) bool {
 	err := netns.OnThread(func() error {
 		if err := unix.Unshare(unix.CLONE_NEWNET); err != nil {

@@ -16,11 +16,11 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// ownLinks matches the devices that Mica creates in a VPC's namespace. Other devices are never touched, because the
-// kernel may put devices such as tunl0 into every namespace.
+// ownLinkName matches the names of the links (network devices) that Mica creates in a VPC's namespace. Other devices
+// are never touched, because the kernel may put devices such as tunl0 into every namespace.
 var ownLinks = regexp.MustCompile(`^(gw|probe|(br|vx|px|pl|up|dn|mi|ms)-[0-9a-f]{11}|[a-z0-9-]{1,5}t[0-9a-f]{9})$`)
 
-// peerLink matches the ends of the veth pairs that connect peered VPCs.
+// peeringLinkName matches the names of the veths (virtual cables) that connect two VPCs in a VPC peering.
 var peerLink = regexp.MustCompile(`^px-[0-9a-f]{11}$`)
 
 // deleteOwnLinks deletes all of Mica's devices in the calling thread's namespace.
@@ -74,7 +74,8 @@ func (k *Kernel) applyLinks(n plan.Namespace) error {
 		}
 	}
 
-	// The veths to the host and to peered VPCs are created elsewhere. Bring up their ends in this namespace.
+	// The veths to the host and to peered VPCs are created by applyVeth and applyPeerings. Bring up their ends in this
+	// namespace.
 	for name, link := range have {
 		outward := name == plan.GatewayLink || peerLink.MatchString(name)
 		if outward {
@@ -103,7 +104,7 @@ func (k *Kernel) applyLinks(n plan.Namespace) error {
 		}
 	}
 	for _, p := range n.Ports {
-		if link := have[p.Name]; link != nil { // otherwise MoveTap adds the tap later
+		if link := have[p.Name]; link != nil { // if the guest's tap is not here yet, MoveTap attaches it later
 			if err := k.applyPort(link, have[p.Bridge], p, ports, n.Name); err != nil {
 				return err
 			}
@@ -112,11 +113,11 @@ func (k *Kernel) applyLinks(n plan.Namespace) error {
 	return nil
 }
 
-// removeLinks deletes Mica's devices that the plan does not contain or that have the wrong type. It also removes them
-// from have.
+// removeLinks deletes Mica's devices that the plan does not contain or that have the wrong type. have lists the
+// existing devices by name, and loses the deleted ones.
 func (k *Kernel) removeLinks(n plan.Namespace, have map[string]netlink.Link) error {
 	wanted := map[string]string{}     // the type of each device by name; "" allows any type
-	for _, nb := range n.Neighbours { // the plan lists these veths only through their neighbour entries
+	for _, nb := range n.Neighbours { // the veths to the host and to peered VPCs appear in the plan only here
 		if nb.Link == plan.GatewayLink || peerLink.MatchString(nb.Link) {
 			wanted[nb.Link] = "veth"
 		}
@@ -153,8 +154,9 @@ func (k *Kernel) removeLinks(n plan.Namespace, have map[string]netlink.Link) err
 	return nil
 }
 
-// removeLink deletes a device. A tap that QEMU still has open is only disconnected. The guest may take a while to
-// release an unplugged interface, and QEMU would busy-loop on the file descriptor of a deleted tap.
+// removeLink deletes a device. A tap (the host's end of a guest's network card) that QEMU still has open is only
+// disconnected. The guest may take a while to release an unplugged interface, and QEMU would busy-loop on the file
+// descriptor of a deleted tap.
 func (k *Kernel) removeLink(link netlink.Link, namespace string) error {
 	a := link.Attrs()
 	if link.Type() != "tuntap" || !tapBusy(a.Name) {
@@ -236,7 +238,8 @@ func (k *Kernel) applyAddresses(link netlink.Link, n plan.Namespace) error {
 		err := k.runStep(fmt.Sprintf("add address %s to %s%s", a.Prefix, name, in(n.Name)), func() error {
 			addr := &netlink.Addr{IPNet: ipnet(a.Prefix)}
 			if a.Prefix.Addr().Is6() {
-				// Skip duplicate address detection, so that the address works before the link has a carrier.
+				// Skip IPv6's duplicate address detection, which would keep the address unusable until the link is
+				// connected.
 				addr.Flags = unix.IFA_F_NODAD
 			}
 			return netlink.AddrAdd(link, addr)
@@ -255,8 +258,8 @@ func (k *Kernel) applyAddresses(link netlink.Link, n plan.Namespace) error {
 	return nil
 }
 
-// applyRoutes makes the routes through link in the main table match want. It keeps the routes that the kernel created
-// automatically.
+// applyRoutes makes the routes through link in the main routing table match want. It keeps the routes that the kernel
+// created automatically.
 func (k *Kernel) applyRoutes(link netlink.Link, want []plan.Route, namespace string) error {
 	filter := &netlink.Route{LinkIndex: link.Attrs().Index, Table: unix.RT_TABLE_MAIN}
 	routes, err := nlmsg.Retry(func() ([]netlink.Route, error) {
@@ -307,14 +310,14 @@ func routeOf(r netlink.Route, link string) plan.Route {
 	}
 	out.Realm, out.Blackhole, out.Throw = r.Realm, r.Type == unix.RTN_BLACKHOLE, r.Type == unix.RTN_THROW
 	if out.Blackhole || out.Throw {
-		out.Link = "" // IPv6 lists them on lo
+		out.Link = "" // such routes have no device, though the kernel lists the IPv6 ones on lo
 	}
 	return out
 }
 
-// applyNeighbours makes a link's permanent neighbour (ARP and NDP) entries match the entries in want that name this
-// link. With such an entry, the kernel never asks the network for the address's MAC, so a guest cannot forge the
-// answer.
+// applyNeighbours makes a link's permanent neighbour entries, which map IP addresses to MACs, match the entries in want
+// that name this link. With such an entry, the kernel never asks the network for the MAC (by ARP or its IPv6
+// equivalent), so a guest cannot forge the answer.
 func (k *Kernel) applyNeighbours(link netlink.Link, want []plan.Neighbour, namespace string) error {
 	a := link.Attrs()
 	list, err := nlmsg.Retry(func() ([]netlink.Neigh, error) { return netlink.NeighList(a.Index, netlink.FAMILY_ALL) })
@@ -350,6 +353,7 @@ func (k *Kernel) applyNeighbours(link netlink.Link, want []plan.Neighbour, names
 	return nil
 }
 
+// setNeighbour adds or replaces the permanent entry that maps an IP address to a MAC on a link.
 func (k *Kernel) setNeighbour(link netlink.Link, n plan.Neighbour, namespace string) error {
 	a := link.Attrs()
 	return k.runStep(fmt.Sprintf("set neighbour %s = %s on %s%s", n.IP, n.MAC, a.Name, in(namespace)), func() error {
@@ -360,6 +364,7 @@ func (k *Kernel) setNeighbour(link netlink.Link, n plan.Neighbour, namespace str
 	})
 }
 
+// deleteNeighbour deletes the entry that maps ip to a MAC on a link.
 func (k *Kernel) deleteNeighbour(link netlink.Link, ip netip.Addr, namespace string) error {
 	a := link.Attrs()
 	return k.runStep(fmt.Sprintf("delete neighbour %s on %s%s", ip, a.Name, in(namespace)), func() error {
@@ -376,7 +381,7 @@ func prefixOf(n *net.IPNet) netip.Prefix {
 	return netip.PrefixFrom(addrOf(n.IP), ones)
 }
 
-// addrOf converts an address of either family. It returns the invalid address for nil.
+// addrOf converts an IPv4 or IPv6 address to a netip.Addr. It returns the zero Addr for nil.
 func addrOf(ip net.IP) netip.Addr {
 	a, _ := netip.AddrFromSlice(ip)
 	return a.Unmap()

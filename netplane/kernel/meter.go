@@ -18,21 +18,24 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// A meter is an nftables table that counts a VPC's traffic for billing. These are the names of its counters, which are
-// also the types of data transfer in the billing ledger.
+// A meter is a table in nftables, the kernel's packet filter, that counts a VPC's traffic for billing. These are the
+// names of its byte counters.
 const (
+	// Traffic to the internet, from the internet, between Availability Zones, and through NAT gateways. The billing
+	// ledger uses the same names.
 	countOut, countIn, countZone, countNAT = "internet-out", "internet-in", "zone", "nat"
-	meterGeneration                        = "generation" // holds a random ID instead of a count
+	meterGeneration                        = "generation" // not a count: a random ID that is chosen when the meter is created
 )
 
-// maxFinalReadings limits how many readings of deleted namespaces are kept.
+// maxFinalReadings limits how many meter readings of deleted VPC namespaces are kept until they are reported.
 const maxFinalReadings = 10_000
 
+// emptyMeter has only the family and name of the meter's table, which identify it to the kernel.
 var emptyMeter = nftTable{family: nftables.TableFamilyINet, name: "mica-meter"}
 
 // Transfer has the bytes that a VPC's meter has counted since it was created.
 type Transfer struct {
-	VPC        string
+	VPC        string            // the VPC's ID
 	Generation uint64            // a random ID that changes when the counters restart from zero
 	Bytes      map[string]uint64 // by counter name
 }
@@ -54,7 +57,7 @@ func meterTable(m plan.Meter) nftTable {
 		return []expr.Any{&expr.Meta{Key: expr.MetaKeyIIFNAME, Register: 1}, &expr.Lookup{SourceRegister: 1, SetName: "zone-" + zone, Invert: true}}
 	}
 
-	const afterFilter = 100 // run after the filter table, so that dropped packets are not counted
+	const afterFilter = 100 // a chain priority that runs after the firewall, so that dropped packets are not counted
 	forward := nftChain{name: "forward", hook: nftables.ChainHookForward, priority: afterFilter, rules: []nftRule{
 		rule("to the internet", portHasPrefix(expr.MetaKeyOIFNAME, portKey(plan.GatewayLink)), count(countOut)),
 		rule("from the internet", portHasPrefix(expr.MetaKeyIIFNAME, portKey(plan.GatewayLink)), count(countIn)),
@@ -84,7 +87,7 @@ func meterTable(m plan.Meter) nftTable {
 	return t
 }
 
-// destinationIn matches packets whose destination is in an IPv4 or IPv6 block.
+// destinationIn returns the nftables expressions that match packets whose destination is in an IPv4 or IPv6 block.
 func destinationIn(block netip.Prefix) []expr.Any {
 	family := &expr.Meta{Key: expr.MetaKeyNFPROTO, Register: 1}
 	if block.Addr().Is6() {
@@ -114,6 +117,7 @@ func (k *Kernel) applyMeter(n plan.Namespace) error {
 	return err
 }
 
+// readCounters returns the byte counts of a table's named counters, by name.
 func readCounters(conn *nftables.Conn, table *nftables.Table) (map[string]uint64, error) {
 	objects, err := conn.GetObjects(table)
 	all := map[string]uint64{}
@@ -145,7 +149,7 @@ func (k *Kernel) readMeter(namespace string) (out []Transfer, err error) {
 	return out, err
 }
 
-// saveFinalReading keeps the last reading of a namespace that is about to be deleted.
+// saveFinalReading reads the meter of a namespace that is about to be deleted, and keeps the reading for Transfers.
 func (k *Kernel) saveFinalReading(namespace string) {
 	last, err := k.readMeter(namespace)
 	if err != nil || len(k.finalReadings) == maxFinalReadings {
@@ -155,8 +159,8 @@ func (k *Kernel) saveFinalReading(namespace string) {
 	k.finalReadings = append(k.finalReadings, last...)
 }
 
-// Transfers reads all meters. The list begins with the final readings of deleted namespaces, and retired is their
-// number. They are returned again until ForgetRetired drops them.
+// Transfers reads all meters. The list begins with the final readings of deleted namespaces, and final is how many of
+// those there are. Every call returns them again until ForgetFinalReadings drops them.
 func (k *Kernel) Transfers() (all []Transfer, retired int, err error) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -170,7 +174,7 @@ func (k *Kernel) Transfers() (all []Transfer, retired int, err error) {
 	return all, len(k.finalReadings), err
 }
 
-// ForgetRetired drops the oldest readings of deleted namespaces.
+// ForgetFinalReadings drops the n oldest readings of deleted namespaces, after the caller has reported them.
 func (k *Kernel) ForgetRetired(n int) {
 	k.mu.Lock()
 	defer k.mu.Unlock()

@@ -16,20 +16,21 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// The devices of a mirror have a very large MTU, so that they accept any frame. The VPC fragments a copy that is too
-// large after encapsulation.
+// A mirror sends copies of a guest's frames to other interfaces, wrapped in VXLAN (UDP) packets. Each destination is
+// one session. The mirror's devices have a very large MTU, so that they accept any frame; the VPC fragments a copy that
+// is too large.
 const (
-	mirrorMTU     = 65000
-	mirrorCopyMTU = mirrorMTU - 50 // minus the VXLAN overhead
+	mirrorMTU     = 65000          // the MTU of the veth that carries the wrapped copies
+	mirrorCopyMTU = mirrorMTU - 50 // the MTU of the VXLAN devices, which add 50 bytes of headers
 	mirrorOut     = "out"          // the name of the veth's end in the mirror's namespace
 )
 
-// applyMirror sets up traffic mirroring for a port. It runs in the VPC's namespace. Filters on the tap copy the
-// selected frames to VXLAN devices, which send through a separate namespace. A veth brings the encapsulated copies
-// back, and injects them at the tap as if the guest had sent them.
+// applyMirror sets up traffic mirroring for a guest's interface p. It runs in the VPC's namespace. Filters on the tap,
+// the host's end of that interface, copy the selected frames to VXLAN devices, which send through a separate namespace.
+// A veth (a virtual cable) brings the wrapped copies back, and injects them at the tap as if the guest had sent them.
 //
-// Any difference causes the whole mirror to be rebuilt. A hash of the configuration is stored last, as the veth's
-// alias, so a restarted agent recognizes a complete mirror.
+// Any difference causes the whole mirror to be rebuilt. A hash of the configuration is stored last, in the veth's alias
+// (a free-text field), so a restarted agent recognizes a complete mirror.
 func (k *Kernel) applyMirror(tap netlink.Link, p plan.Port, state portState, namespace string) error {
 	index := tap.Attrs().Index
 	if !p.Mirror.Active() {
@@ -50,7 +51,8 @@ func (k *Kernel) applyMirror(tap netlink.Link, p plan.Port, state portState, nam
 	return k.runStep("mirror "+p.Name+in(namespace), func() error { return buildMirror(tap, p, stamp) })
 }
 
-// logMirrorError logs a mirror's failure, which must not take the guest's network down. The next Apply tries again.
+// logMirrorError logs err, unless it is nil. A mirror's failure is only logged, because it must not take the guest's
+// network down. The next Apply tries again.
 func (k *Kernel) logMirrorError(p plan.Port, err error) {
 	if err != nil {
 		k.log.Warn("traffic is not mirrored; the kernel needs cls_bpf and act_mirred", "interface_id", p.ENI, "err", err)
@@ -80,7 +82,7 @@ func mirrorIntact(tap netlink.Link, m plan.Mirror, stamp string) (bool, error) {
 	return len(filters) == want, err
 }
 
-// buildMirror creates a port's mirror from scratch, and stores stamp as the veth's alias.
+// buildMirror creates an interface's mirror from scratch, and stores the configuration hash stamp in the veth's alias.
 func buildMirror(tap netlink.Link, p plan.Port, stamp string) error {
 	m := p.Mirror
 	names := []string{m.Link}
@@ -128,6 +130,7 @@ func buildMirror(tap netlink.Link, p plan.Port, stamp string) error {
 	return netlink.LinkSetAlias(veth, stamp)
 }
 
+// deleteLinks deletes those of the named devices that exist.
 func deleteLinks(names []string) error {
 	for _, name := range names {
 		if link, err := netlink.LinkByName(name); err == nil {
@@ -139,8 +142,9 @@ func deleteLinks(names []string) error {
 	return nil
 }
 
-// buildMirrorSender configures the namespace that sends the encapsulated copies, and runs in it. It creates the VXLAN
-// devices in the VPC's namespace, whose file descriptor is vpc.
+// buildMirrorSender configures the mirror's namespace, which sends the wrapped copies, and runs in it. It creates the
+// VXLAN devices in the VPC's namespace, whose file descriptor is vpc. A VXLAN device always sends from the namespace
+// that created it.
 func buildMirrorSender(m plan.Mirror, vpc int) error {
 	out, err := netlink.LinkByName(mirrorOut)
 	if err != nil {
@@ -163,9 +167,9 @@ func buildMirrorSender(m plan.Mirror, vpc int) error {
 	return err
 }
 
-// addCopyDevice creates the VXLAN device of one mirror session. Devices with the same VNI need different listening
-// ports, and sessions can share a VNI. The function searches for a free port, because the device of a session that was
-// just deleted may still hold one.
+// addCopyDevice creates the VXLAN device of one mirror session, in the namespace whose file descriptor is vpc. Sessions
+// can share a VXLAN network identifier (VNI), but devices with the same VNI must listen on different UDP ports. The
+// function searches for a free port, because the device of a session that was just deleted may still hold one.
 func addCopyDevice(m plan.Mirror, c plan.MirrorCopy, vpc int) (err error) {
 	for port := plan.MirrorPort; port < plan.MirrorPort+64; port++ {
 		err = netlink.LinkAdd(&netlink.Vxlan{
@@ -179,7 +183,8 @@ func addCopyDevice(m plan.Mirror, c plan.MirrorCopy, vpc int) (err error) {
 	return err
 }
 
-// startCopy points a session's device at its target, and adds its filters to the tap.
+// startCopy starts the session m.Copies[index]. It points the session's VXLAN device at the target, and adds the
+// filters that copy the tap's frames to that device.
 func startCopy(tap netlink.Link, m plan.Mirror, index int) error {
 	c := m.Copies[index]
 	device, err := netlink.LinkByName(c.Link)
@@ -187,7 +192,8 @@ func startCopy(tap netlink.Link, m plan.Mirror, index int) error {
 		return err
 	}
 
-	// The all-zero MAC is a VXLAN device's default entry, which applies to every frame.
+	// A VXLAN device chooses a frame's remote address by its destination MAC. The entry for the all-zero MAC is the
+	// default, and so applies to every frame.
 	everyMAC := plan.FDBEntry{MAC: make(net.HardwareAddr, 6), Host: c.Target, Port: plan.MirrorPort}
 	err = errors.Join(addFDBEntry(device.Attrs().Index, everyMAC, unix.NLM_F_APPEND), disableLinkLocal(device), disableOffloads(c.Link), netlink.LinkSetUp(device))
 	if err != nil {
@@ -201,7 +207,7 @@ func startCopy(tap netlink.Link, m plan.Mirror, index int) error {
 
 // removeMirrors deletes the namespaces of mirrors that are no longer planned, which also deletes their devices.
 func (k *Kernel) removeMirrors(d plan.Desired) error {
-	if len(d.Keep) > 0 { // a mirror may belong to a VPC that must be left unchanged
+	if len(d.Keep) > 0 { // d.Keep lists VPCs that must be left unchanged, and any mirror may belong to one of them
 		return nil
 	}
 	names, err := netns.Names()

@@ -14,11 +14,11 @@ import (
 	"github.com/micacloud/mica/netplane/kernel/internal/nlmsg"
 )
 
-// The priorities of a tap's traffic control (tc) filters; lower runs first. Mirror sessions come first, in their order,
-// because no filter runs after the redirect to a rate-limiting device.
+// The priorities of the traffic control (tc) filters on a tap, the host's end of a guest's network card. Lower runs
+// first. The filters that copy frames for traffic mirroring come first, because no filter runs after a redirect.
 const (
-	firstMirrorPriority = 10
-	redirectPriority    = 100
+	firstMirrorPriority = 10  // for the first mirror session; each further session adds 1
+	redirectPriority    = 100 // for the redirect to the device that limits bandwidth
 )
 
 // mirrorFilters lists the filters of a tap's mirror sessions, in both directions.
@@ -45,8 +45,9 @@ func (k *Kernel) removeMirrorFilters(tap netlink.Link, namespace string) error {
 	return err
 }
 
-// addMirrorFilter adds a filter to a tap that copies the frames selected by a classic BPF program to a device. It
-// builds the netlink request itself, because the library supports only eBPF programs.
+// addMirrorFilter adds a filter to a tap that copies the frames selected by a classic BPF program to the device to.
+// parent selects the direction, and session is the mirror session's index. It builds the netlink request itself,
+// because the library supports only eBPF programs.
 func addMirrorFilter(tap netlink.Link, parent uint32, session int, program []bpf.Instruction, to netlink.Link) error {
 	raw, err := bpf.Assemble(program)
 	if err != nil {
@@ -57,7 +58,8 @@ func addMirrorFilter(tap netlink.Link, parent uint32, session int, program []bpf
 		return err
 	}
 
-	// Filters attach to a clsact qdisc, which has a hook for each direction.
+	// Filters cannot attach to the device directly. They need a clsact qdisc (queueing discipline), which has a hook
+	// for each direction.
 	if err := netlink.QdiscAdd(filterQdisc("clsact", tap.Attrs().Index)); err != nil && !errors.Is(err, unix.EEXIST) {
 		return fmt.Errorf("add the clsact qdisc: %w", err)
 	}
@@ -66,7 +68,8 @@ func addMirrorFilter(tap netlink.Link, parent uint32, session int, program []bpf
 	options.AddRtAttr(nl.TCA_BPF_OPS_LEN, nl.Uint16Attr(uint16(len(raw))))
 	options.AddRtAttr(nl.TCA_BPF_OPS, ops)
 	mirror := netlink.NewMirredAction(to.Attrs().Index)
-	mirror.MirredAction, mirror.Action = netlink.TCA_EGRESS_MIRROR, netlink.TC_ACT_UNSPEC // the original goes on to the next filter
+	// Copy the frame, and pass the original to the next filter.
+	mirror.MirredAction, mirror.Action = netlink.TCA_EGRESS_MIRROR, netlink.TC_ACT_UNSPEC
 	if err := netlink.EncodeActions(options.AddRtAttr(nl.TCA_BPF_ACT, nil), []netlink.Action{mirror}); err != nil {
 		return err
 	}
@@ -95,8 +98,9 @@ func injectAt(veth, tap netlink.Link) error {
 		disableLinkLocal(veth), netlink.LinkSetUp(veth))
 }
 
-// disableOffloads makes the kernel compute checksums and split large TCP segments before a device encapsulates them.
-// Otherwise the tunnel between hosts would add a second level of offloading, which Linux does not support.
+// disableOffloads makes the kernel compute checksums and split large TCP segments before the named VXLAN device wraps
+// them. Normally that work is put off until the physical device (offloading). But a copy may be wrapped again by the
+// tunnel between hosts, and Linux cannot offload through two tunnels.
 func disableOffloads(name string) error {
 	ethtool, err := netlink.GenlFamilyGet(unix.ETHTOOL_GENL_NAME)
 	if err != nil {
@@ -105,15 +109,16 @@ func disableOffloads(name string) error {
 
 	device := nl.NewRtAttr(unix.NLA_F_NESTED|unix.ETHTOOL_A_FEATURES_HEADER, nil)
 	device.AddRtAttr(unix.ETHTOOL_A_HEADER_DEV_NAME, nl.ZeroTerminated(name))
-	// A feature that is listed without a value is turned off. That also turns off the segmentation offloads, which
-	// depend on checksum offload.
+	// Turn checksum offload off, by listing the feature without a value. That also turns off the segmentation offloads,
+	// which depend on it.
 	features := nl.NewRtAttr(unix.NLA_F_NESTED|unix.ETHTOOL_A_FEATURES_WANTED, nil)
 	features.AddRtAttr(unix.NLA_F_NESTED|unix.ETHTOOL_A_BITSET_BITS, nil).
 		AddRtAttr(unix.NLA_F_NESTED|unix.ETHTOOL_A_BITSET_BITS_BIT, nil).
 		AddRtAttr(unix.ETHTOOL_A_BITSET_BIT_NAME, nl.ZeroTerminated("tx-checksum-ip-generic"))
 
 	req := nl.NewNetlinkRequest(int(ethtool.ID), unix.NLM_F_ACK)
-	// The library's Genlmsg leaves the reserved bytes of this header undefined.
+	// Write the generic netlink header by hand, because the library's Genlmsg type leaves its two reserved bytes
+	// undefined.
 	req.AddRawData(slices.Concat([]byte{unix.ETHTOOL_MSG_FEATURES_SET, unix.ETHTOOL_GENL_VERSION, 0, 0}, device.Serialize(), features.Serialize()))
 	_, err = req.Execute(unix.NETLINK_GENERIC, 0)
 	return err

@@ -14,8 +14,8 @@ func (k *Kernel) InNamespace(vpcID string, fn func() error) error {
 	return netns.In(plan.NamespaceName(k.cfg.Prefix, vpcID), fn)
 }
 
-// InServiceNamespace is like InNamespace, but enters the namespace of a service's interface, such as an Instance Connect
-// endpoint or a load balancer node.
+// InServiceNamespace is like InNamespace, but for a service such as a NAT gateway or a load balancer, which has its own
+// namespace. eniID is the ID of the service's network interface.
 func (k *Kernel) InServiceNamespace(eniID string, fn func() error) error {
 	return netns.In(plan.ServiceNamespaceName(k.cfg.Prefix, eniID), fn)
 }

@@ -13,29 +13,30 @@ import (
 	"github.com/google/nftables/userdata"
 )
 
-// nftTableName is the name of the IPv6 tables that Mica writes over netlink, in each nftables family.
+// ipv6TableName is the name of the tables that hold Mica's IPv6 rules in nftables, the kernel's packet filter.
 const nftTableName = "mica6"
 
-// nftTable is the desired content of one nftables table. A table without chains must not exist.
+// nftTable is the desired content of one nftables table. If it has no chains, the table is deleted from the kernel.
 type nftTable struct {
-	family nftables.TableFamily
+	family nftables.TableFamily // the kind of packets that the table sees, such as IPv6 or bridged frames
 	chains []nftChain
 	sets   []nftSet
-	name   string // empty for nftTableName
+	name   string // if empty, the name is ipv6TableName
 	// counters holds the initial values of the named counters. A counter that already exists keeps its value when the
 	// table is replaced.
 	counters map[string]uint64
 }
 
+// libraryTable returns the value by which the nftables library identifies the table.
 func (t nftTable) handle() *nftables.Table {
 	return &nftables.Table{Family: t.family, Name: cmp.Or(t.name, nftTableName)}
 }
 
-// nftChain is the desired content of one chain. With a hook, the kernel calls the chain at that point of a packet's
-// path, and accepts the packet by default. If hook is nil, only jumps reach the chain.
+// nftChain is the desired content of one chain, which is a list of rules. If it has a hook, the kernel runs the chain
+// at that point of a packet's path, and accepts the packets that no rule decides.
 type nftChain struct {
 	name     string
-	hook     *nftables.ChainHook
+	hook     *nftables.ChainHook    // nil if the chain runs only when another chain jumps to it
 	priority nftables.ChainPriority // the order among the chains of one hook; lower runs first
 	device   string                 // only in the netdev family: the device whose packets the chain sees
 	rules    []nftRule
@@ -45,22 +46,23 @@ type nftChain struct {
 // every part of the rule that can vary.
 type nftRule struct {
 	comment string
-	exprs   []expr.Any
+	exprs   []expr.Any // the rule's conditions and actions
 }
 
 // nftSet is a named set in which rules can look up values.
 type nftSet struct {
 	name string
-	key  nftables.SetDatatype
-	keys map[string]bool // the members, as raw bytes
+	key  nftables.SetDatatype // the data type of the members
+	keys map[string]bool      // the members, as raw bytes
 }
 
+// nftFamilyNames has the name of each table family in the notation of the nft command, for logs and errors.
 var nftFamilies = map[nftables.TableFamily]string{
 	nftables.TableFamilyBridge: "bridge", nftables.TableFamilyIPv6: "ip6", nftables.TableFamilyNetdev: "netdev", nftables.TableFamilyINet: "inet",
 }
 
 // applyNFTables makes nftables tables of the calling thread's namespace match the given content, in one transaction. If
-// only set elements differ, it writes only those elements.
+// only the members of sets differ, it writes only those members. namespace is the name of the thread's namespace.
 func (k *Kernel) applyNFTables(namespace string, tables ...nftTable) error {
 	// Estimate the transaction's size, so that the socket's buffers can hold it.
 	size := 0
@@ -96,8 +98,9 @@ func (k *Kernel) applyNFTables(namespace string, tables ...nftTable) error {
 		return nil
 	}
 
-	// This transaction advances the generation number, which iptables shares. Advance the cached number too, so that
-	// the iptables rules need not be read again.
+	// The kernel counts transactions in a generation number, and the cached iptables rules are valid only while that
+	// number is unchanged. This transaction increases the number but changes no iptables rule, so increase the cache's
+	// copy too.
 	s := k.tableCache(namespace)
 	known := k.cacheIsCurrent(s)
 	if err := k.runStep("nftables "+strings.Join(changes, ", ")+in(namespace), conn.Flush); err != nil {
@@ -110,7 +113,7 @@ func (k *Kernel) applyNFTables(namespace string, tables ...nftTable) error {
 }
 
 // queueChanges adds the table's changes to the connection's pending transaction, and returns a description of each
-// change.
+// change. all lists the kernel's chains in all tables.
 func (t nftTable) queueChanges(conn *nftables.Conn, all []*nftables.Chain) ([]string, error) {
 	table := t.handle()
 	name := nftFamilies[t.family] + " " + table.Name
@@ -193,7 +196,7 @@ func (t nftTable) queueReplacement(conn *nftables.Conn, table *nftables.Table) e
 		maps.Copy(t.counters, counted)
 	}
 
-	conn.AddTable(table) // deleting a table that does not exist would be an error
+	conn.AddTable(table) // make sure that the table exists, because deleting a missing table is an error
 	conn.DelTable(table)
 	if len(t.chains) == 0 {
 		return nil
@@ -205,7 +208,8 @@ func (t nftTable) queueReplacement(conn *nftables.Conn, table *nftables.Table) e
 	}
 
 	for n, s := range t.sets {
-		// With an ID, the library does not use its global counter, which has no lock.
+		// Give the set an ID. Otherwise the library would take one from a global counter that is not safe for
+		// concurrent use.
 		set := &nftables.Set{Table: table, ID: uint32(n + 1), Name: s.name, KeyType: s.key}
 		if s.key == nftables.TypeIFName {
 			set.KeyByteOrder = binaryutil.NativeEndian // otherwise the nft command cannot print the names
@@ -234,8 +238,8 @@ func (t nftTable) queueReplacement(conn *nftables.Conn, table *nftables.Table) e
 	return nil
 }
 
-// queueElements passes a set's keys to queue, which adds or deletes them. It does so in batches, because a netlink
-// attribute holds at most 64 KiB.
+// queueElements calls queue, which adds members to a set or deletes them, with the given keys. It does so in batches,
+// because a netlink attribute holds at most 64 KiB.
 func queueElements(queue func(*nftables.Set, []nftables.SetElement) error, set *nftables.Set, keys map[string]bool) error {
 	var elements []nftables.SetElement
 	for key := range keys {

@@ -25,12 +25,13 @@ func (k *Kernel) Cleanup(ctx context.Context) error {
 	return k.restoreSysctls(ctx)
 }
 
-// Object is one kernel object, with the shell command that displays it.
+// Object is one network object in the kernel, such as a device or a firewall chain, with the shell command that
+// displays it.
 type Object struct {
 	Kind    string // namespace, bridge, tap, set, chain, route, ...
 	Name    string
 	Command string
-	Present bool
+	Present bool // the object exists in the kernel
 	// Output is the beginning of what the command printed, for links, routing tables and chains.
 	Output string `json:",omitempty"`
 }
@@ -57,7 +58,7 @@ func (k *Kernel) Observe(ctx context.Context, vpcID, eniID string) ([]Object, er
 	return checkObjects(ctx, d.Objects(d.Namespaces[i], eniID)), nil
 }
 
-// checkObjects runs the check command of each object, and returns the results.
+// checkObjects finds out whether each planned object exists, by running the command that displays it.
 func checkObjects(ctx context.Context, objects []plan.Object) []Object {
 	out := make([]Object, 0, len(objects))
 	for _, o := range objects {

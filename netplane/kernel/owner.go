@@ -9,15 +9,15 @@ import (
 	"path/filepath"
 )
 
-// Cloud identifies the Mica installation that owns all networks with a name prefix. Two installations cannot share a
-// prefix, because applying a plan removes every object of that prefix that the plan does not contain.
+// Cloud identifies the Mica installation that owns the host's networks whose names begin with a certain prefix. Two
+// installations cannot share a prefix, because each removes every object with that prefix that it did not ask for.
 type Cloud struct {
-	HostID  string `json:"host_id"`
-	DataDir string `json:"data_dir"`
+	HostID  string `json:"host_id"`  // this host's ID in the installation
+	DataDir string `json:"data_dir"` // the directory in which the installation keeps its data on this host
 }
 
-// cloudFile returns the path of the file that records the owner. Like the networks, the file lasts until the machine
-// reboots.
+// ownerFile returns the path of the file that records which Cloud owns the prefix. Like the networks, the file lasts
+// until the machine reboots.
 func (k *Kernel) cloudFile() string {
 	return filepath.Join(k.cfg.StateDir, "cloud-"+k.cfg.Prefix+".json")
 }
@@ -31,7 +31,7 @@ func (k *Kernel) Claim(owner Cloud) error {
 	return k.writeState(k.cloudFile(), text)
 }
 
-// Release removes the record of the owner, after Cleanup has removed the networks.
+// Release deletes the file that Claim wrote. Call it after Cleanup has removed the networks.
 func (k *Kernel) Release() error {
 	err := os.Remove(k.cloudFile())
 	if errors.Is(err, fs.ErrNotExist) {
@@ -40,8 +40,9 @@ func (k *Kernel) Release() error {
 	return err
 }
 
-// Networks returns the names of the prefix's namespaces, and their owner. The owner is zero if no cloud has claimed
-// them, as with releases before schema 23. Unlike New, Networks loads no kernel module.
+// Networks returns the names of the network namespaces that have the prefix, and the installation that owns them. The
+// owner is zero if Claim was not called, as with releases older than database schema 23. Unlike New, Networks loads no
+// kernel module.
 func Networks(prefix string) (namespaces []string, owner Cloud, err error) {
 	k := &Kernel{cfg: Config{Prefix: prefix, StateDir: defaultStateDir}}
 	namespaces, err = k.ownNamespaces()

@@ -11,8 +11,8 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// applyPeers connects the namespaces of peered VPCs with veth pairs. It skips a peering until the firewall rules of
-// both VPCs have been applied.
+// applyPeerings connects the namespaces of each pair of peered VPCs with a veth pair (a virtual cable). It skips a
+// peering until the firewall rules of both VPCs have been applied.
 func (k *Kernel) applyPeers(d plan.Desired) error {
 	var errs []error
 	for _, p := range d.Peers {
@@ -39,8 +39,8 @@ func (k *Kernel) peersConnected(p plan.PeerLink) bool {
 	return err == nil && hasVethPeer(p.Ends[1].Namespace, p.Name, index)
 }
 
-// connectPeers replaces the veth pair of a peering, and then restores the routes and neighbour entries that use it in
-// both namespaces.
+// connectPeers creates the veth pair of a peering between the VPCs a and b, replacing any old one. It then adds the
+// routes and neighbour (ARP) entries that use the pair in both namespaces.
 func (k *Kernel) connectPeers(p plan.PeerLink, a, b plan.Namespace) error {
 	for _, e := range p.Ends {
 		err := netns.In(e.Namespace, func() error {
@@ -81,7 +81,7 @@ func (k *Kernel) connectPeers(p plan.PeerLink, a, b plan.Namespace) error {
 }
 
 // applyServiceNetwork connects the namespace of a NAT gateway or another service to its subnet's bridge, and sets its
-// addresses and routes. A NAT gateway's tracked connections are not touched, so they continue.
+// addresses and routes. It keeps the kernel's connection table, so open connections through a NAT gateway continue.
 func (k *Kernel) applyServiceNetwork(b plan.ServiceNamespace, vpc plan.Namespace) error {
 	i := slices.IndexFunc(vpc.Ports, func(p plan.Port) bool { return p.Name == b.Port })
 	if i < 0 {
@@ -134,7 +134,7 @@ func serviceConnected(b plan.ServiceNamespace) bool {
 	return err == nil && hasVethPeer(b.Name, b.Link.Name, index)
 }
 
-// connectService replaces the veth pair between a service's namespace and its VPC.
+// connectService creates the veth pair between a service's namespace and its VPC, replacing any old one.
 func (k *Kernel) connectService(b plan.ServiceNamespace) error {
 	box, err := netns.Open(b.Name)
 	if err != nil {

@@ -20,23 +20,26 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// portFlags are the bridge port settings of a guest's tap. They keep a guest from forging its MAC address and from
+// In this file, a port is a network device that is attached to a bridge (a virtual switch). A guest's port is a tap,
+// the host's end of its network card.
+//
+// portFlags are the bridge's settings for a guest's tap. They keep a guest from forging its MAC address and from
 // receiving other guests' frames.
 var portFlags = []nlmsg.PortFlag{
 	{Attr: nl.IFLA_BRPORT_LOCKED, On: 1},        // accept only source MACs that have a static forwarding entry for this port
 	{Attr: nl.IFLA_BRPORT_LEARNING, On: 0},      // never create forwarding entries from the guest's frames
-	{Attr: nl.IFLA_BRPORT_UNICAST_FLOOD, On: 0}, // all valid MACs are known, so never copy a frame to all ports
-	{Attr: nl.IFLA_BRPORT_MCAST_FLOOD, On: 0},
-	{Attr: nl.IFLA_BRPORT_BCAST_FLOOD, On: 0},
+	{Attr: nl.IFLA_BRPORT_UNICAST_FLOOD, On: 0}, // all valid MACs are known, so send the guest no frames for unknown MACs
+	{Attr: nl.IFLA_BRPORT_MCAST_FLOOD, On: 0},   // send the guest no multicast frames
+	{Attr: nl.IFLA_BRPORT_BCAST_FLOOD, On: 0},   // send the guest no broadcast frames
 	{Attr: nl.IFLA_BRPORT_PROXYARP_WIFI, On: 1}, // the bridge answers ARP requests on behalf of this guest
 	{Attr: nl.IFLA_BRPORT_GUARD, On: 1},         // do not accept spanning tree messages (BPDUs) from the guest
 }
 
 // portState is a snapshot of the bridge ports in one namespace.
 type portState struct {
-	flags    map[int]map[int]byte    // by device index, then by netlink attribute
+	flags    map[int]map[int]byte    // the values of the port flags, by device index and then by netlink attribute
 	fdb      map[int][]netlink.Neigh // by device index: the forwarding database, which maps MACs to ports
-	fdbPorts map[string]int          // by fdbKey: the UDP destination ports of VXLAN entries
+	fdbPorts map[string]int          // the UDP port to which each forwarding entry of a VXLAN tunnel sends, by fdbKey
 
 	qdiscs map[int][]netlink.Qdisc // by device index: the queueing disciplines, which limit bandwidth
 }
@@ -93,7 +96,7 @@ func observePorts() (portState, error) {
 	return s, err
 }
 
-// hasFlags reports whether a port has all the given flag values.
+// hasFlags reports whether the bridge port with the given device index has all the given flag values.
 func (s portState) hasFlags(index int, flags []nlmsg.PortFlag) bool {
 	for _, f := range flags {
 		if v, ok := s.flags[index][f.Attr]; !ok || v != f.On {
@@ -141,8 +144,8 @@ func (k *Kernel) applyPort(link, bridge netlink.Link, p plan.Port, state portSta
 	return k.applyLink(link, nil, p.MTU, namespace)
 }
 
-// ErrUnlocked means that nothing would keep a guest from forging its MAC address: the kernel cannot lock bridge ports,
-// and the plan has no firewall rules that replace the lock (see plan.Host.NoLockedPorts). The port stays down.
+// ErrUnlocked means that nothing would keep a guest from forging its MAC address: the kernel cannot lock a bridge port
+// to one MAC, and the plan has no firewall rules that check the MAC instead. The guest's tap stays down.
 var ErrUnlocked = errors.New("the kernel does not support locked bridge ports (Linux 5.18 or newer does), " +
 	"and no rule restricts this port to its MAC address")
 
@@ -150,7 +153,7 @@ var ErrUnlocked = errors.New("the kernel does not support locked bridge ports (L
 // flags that it does not know.
 func (k *Kernel) applyPortFlags(index int, p plan.Port, state portState, namespace string) error {
 	flags := portFlags
-	if p.MACCheckedByRules { // a firewall rule checks the source MAC instead of the lock
+	if p.MACCheckedByRules { // a firewall rule checks the source MAC, so the port need not be locked to it
 		flags = slices.DeleteFunc(slices.Clone(flags), func(f nlmsg.PortFlag) bool { return f.Attr == nl.IFLA_BRPORT_LOCKED })
 	}
 	if state.hasFlags(index, flags) {
@@ -205,7 +208,7 @@ func readPortFlags(index int) (map[int]byte, error) {
 	return out, nil
 }
 
-// LocksPorts reports whether this kernel can lock a bridge port to its MAC address, as Linux can since 5.18. It tests
+// CanLockPorts reports whether this kernel can lock a bridge port to its MAC address, as Linux can since 5.18. It tests
 // the feature once, in a temporary network namespace.
 var LocksPorts = sync.OnceValues(func() (locks bool, err error) {
 	err = netns.OnThread(func() error {
@@ -236,7 +239,8 @@ var LocksPorts = sync.OnceValues(func() (locks bool, err error) {
 	return locks, err
 })
 
-// setFlags calls nlmsg.SetPortFlags. In tests, it can simulate a kernel without locked ports.
+// setPortFlags sets flags on the bridge port with the given device index. In tests, it can omit the lock flag, as an
+// old kernel would.
 func (k *Kernel) setFlags(index int, flags []nlmsg.PortFlag) error {
 	if k.noLockedPorts {
 		flags = slices.DeleteFunc(slices.Clone(flags), func(f nlmsg.PortFlag) bool { return f.Attr == nl.IFLA_BRPORT_LOCKED })
@@ -244,8 +248,9 @@ func (k *Kernel) setFlags(index int, flags []nlmsg.PortFlag) error {
 	return nlmsg.SetPortFlags(index, flags)
 }
 
-// applyFDB makes the guest's MAC the port's only entry in the bridge's forwarding database (FDB). The bridge then
-// delivers that MAC's frames to the port, and a locked port can send from no other MAC.
+// applyFDB makes the guest's MAC the only entry for its tap in the bridge's forwarding database (FDB). The bridge then
+// delivers that MAC's frames to the tap and, if the port is locked, accepts no other source MAC from it. index is the
+// tap's device index, and list has its current entries.
 func (k *Kernel) applyFDB(index int, p plan.Port, list []netlink.Neigh, namespace string) error {
 	return k.applyStaticFDB(index, p.Name, []net.HardwareAddr{p.MAC}, list, namespace)
 }
@@ -254,15 +259,15 @@ func (k *Kernel) applyFDB(index int, p plan.Port, list []netlink.Neigh, namespac
 func (k *Kernel) applyStaticFDB(index int, port string, macs []net.HardwareAddr, list []netlink.Neigh, namespace string) error {
 	found := map[string]bool{}
 	for _, e := range list {
-		// Skip the device's own entries (NTF_SELF), and the permanent entries that the bridge creates for its ports'
-		// addresses.
+		// Skip the entries that belong to the device itself instead of the bridge (NTF_SELF), and the permanent entries
+		// that the bridge creates for the MACs of its attached devices.
 		if (e.Flags&netlink.NTF_MASTER == 0 && e.MasterIndex == 0) || e.State&netlink.NUD_PERMANENT != 0 || e.Flags&netlink.NTF_SELF != 0 {
 			continue
 		}
 
 		wanted := slices.ContainsFunc(macs, func(m net.HardwareAddr) bool { return bytes.Equal(m, e.HardwareAddr) })
 		if wanted && e.State&netlink.NUD_NOARP != 0 {
-			if e.Vlan == 0 { // a kernel with VLAN filtering adds an unused copy for VLAN 1
+			if e.Vlan == 0 { // ignore the unused copy for VLAN 1 that a kernel with VLAN support adds
 				found[e.HardwareAddr.String()] = true
 			}
 			continue
@@ -304,7 +309,7 @@ func (k *Kernel) isTapName(name string) bool {
 	return ok
 }
 
-// gatewayPattern returns the common prefix of the names of the host's veths to VPCs.
+// hostVethPrefix returns the text that begins the name of every veth (virtual cable) from the host to a VPC.
 func (k *Kernel) gatewayPattern() string {
 	name := plan.GatewayName(k.cfg.Prefix, "vpc-00000000000000000")
 	return name[:len(name)-9]
@@ -318,12 +323,13 @@ func (k *Kernel) gatewayPattern() string {
 // ErrTapBusy.
 func (k *Kernel) CreateTap(_ context.Context, name string) error { return k.createTap(name, 0) }
 
-// CreateMultiqueueTap is CreateTap for an interface with several queues. The kind is fixed at creation: the kernel
-// refuses to open a single-queue tap as multiqueue, or the reverse.
+// CreateMultiqueueTap is like CreateTap, but the tap has several packet queues, so that several vCPUs can use it in
+// parallel. The kind is fixed at creation: the kernel refuses to open a single-queue tap as multiqueue, or the reverse.
 func (k *Kernel) CreateMultiqueueTap(_ context.Context, name string) error {
 	return k.createTap(name, unix.IFF_MULTI_QUEUE)
 }
 
+// createTap creates a tap with the additional IFF_* flags, replacing an unused tap of that name.
 func (k *Kernel) createTap(name string, flags uint16) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -350,8 +356,8 @@ func (k *Kernel) DeleteTap(ctx context.Context, name string) error {
 	return k.deleteTap(name, false)
 }
 
-// deleteTap searches the host's namespace, the VPCs' namespaces and the LAN namespace. With onlyIdle, it returns
-// ErrTapBusy instead of deleting a tap that is open.
+// deleteTap deletes the named tap from the host's namespace and from all of Mica's namespaces. With onlyIdle, it
+// returns ErrTapBusy instead of deleting a tap that a process has open.
 func (k *Kernel) deleteTap(name string, onlyIdle bool) error {
 	del := func(where string) func() error {
 		return func() error {
@@ -410,7 +416,8 @@ func tapBusy(name string) bool {
 	if err == nil {
 		f.Close()
 	}
-	// A multiqueue tap; opening another queue would succeed and take packets from the guest, so count the queues.
+	// EINVAL means that the tap is multiqueue. Opening it as such would succeed even if it is in use, and take packets
+	// from the guest, so count its open queues instead.
 	if errors.Is(err, unix.EINVAL) {
 		queues, err := countOpenQueues(name)
 		return err != nil || queues > 0
@@ -452,9 +459,10 @@ func createPersistentTap(name string, flags uint16) error {
 	return unix.IoctlSetInt(int(f.Fd()), unix.TUNSETPERSIST, 1)
 }
 
-// MoveTap moves a tap that QEMU has opened into the namespace of its VPC, protects its bridge port, and then brings it
-// up. QEMU's descriptor stays valid across the move. A tap that has already moved is only checked. The tap of a local
-// network interface, which attaches a guest directly to a physical LAN, moves into the LAN namespace instead.
+// MoveTap moves a tap that QEMU has opened into the namespace of its VPC, attaches it to its bridge with the
+// protections against forged addresses, and then brings it up. QEMU's descriptor stays valid across the move. A tap
+// that has already moved is only checked. The tap of a local network interface, which attaches a guest directly to a
+// physical LAN, moves into the namespace for such interfaces instead.
 func (k *Kernel) MoveTap(ctx context.Context, name, vpcID string) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()

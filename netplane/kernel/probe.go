@@ -25,7 +25,7 @@ func (k *Kernel) Probe(ctx context.Context, p probe.Packet) (probe.Result, error
 	return probe.Send(ctx, p, k.applied[p.VPC], others, k.runStep)
 }
 
-// Watch starts watching for a test packet that Probe sends, on this host or on another.
+// Watch starts watching for the arrival of a test packet, which Probe sends from this host or from another.
 func (k *Kernel) Watch(ctx context.Context, of probe.Watch) (*probe.Watching, error) {
 	k.mu.Lock()
 	defer k.mu.Unlock()

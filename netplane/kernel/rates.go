@@ -18,12 +18,13 @@ import (
 // This file limits bandwidth with Linux traffic control (tc). A qdisc (queueing discipline) decides when a device sends
 // its packets, and the tbf qdisc is a token bucket that delays them to a given rate.
 //
-// A tbf on the tap limits the traffic to the guest. Traffic from the guest arrives at the tap, where Linux can drop
-// packets but not queue them. It is therefore redirected through an ifb device, called a shaper here, which has its own
-// tbf and then passes the packets on to the bridge.
+// A guest's network card ends in a tap device, which is a port of its subnet's bridge. A tbf on the tap limits the
+// traffic to the guest. Traffic from the guest arrives at the tap, where Linux can drop packets but not queue them. It
+// is therefore redirected through an ifb (a virtual device that only queues packets), called a shaper here, which has
+// its own tbf and then passes the packets on to the bridge.
 
-// applyRate sets a port's bandwidth limits. If the kernel lacks the required modules, it logs one warning and applies
-// no limits.
+// applyRate sets the bandwidth limits of a guest's tap. If the kernel lacks the required modules, it logs one warning
+// and applies no limits.
 func (k *Kernel) applyRate(link netlink.Link, p plan.Port, state portState, namespace string) error {
 	err := k.applyShaping(link, p, state, namespace)
 	if err == nil || (!errors.Is(err, unix.ENOENT) && !errors.Is(err, unix.EOPNOTSUPP)) {
@@ -36,11 +37,12 @@ func (k *Kernel) applyRate(link netlink.Link, p plan.Port, state portState, name
 	return nil
 }
 
-// applyShaping writes the qdiscs and redirects of a port. Ports that share one limit send both directions through
-// common shapers. A mirrored port uses the clsact qdisc instead of ingress, because mirroring needs filters in both
-// directions.
+// applyShaping writes a tap's qdiscs, and the filters that redirect its packets to shapers. If an instance has several
+// taps, they share one limit, so both directions go through shapers that the taps have in common. Filters attach to the
+// ingress qdisc, or to clsact if both directions need filters, as they do for a shared limit and for traffic mirroring.
 func (k *Kernel) applyShaping(link netlink.Link, p plan.Port, state portState, namespace string) error {
-	if p.Rate == (plan.Rate{}) && p.Mirror.Active() { // keep the clsact qdisc for the mirror's filters
+	// No limit, but keep the clsact qdisc, which has the filters for traffic mirroring.
+	if p.Rate == (plan.Rate{}) && p.Mirror.Active() {
 		return errors.Join(k.removeQdiscs(link, state, namespace, "tbf", "ingress"), k.dropRedirects(link, state, namespace))
 	}
 	if p.Rate == (plan.Rate{}) {
@@ -113,8 +115,8 @@ func tokenBucket(index int, r plan.Rate) *netlink.Tbf {
 	return q
 }
 
-// burstTicks returns how long a burst lasts at a rate, in the kernel's ticks of 64 ns. It uses 128-bit arithmetic,
-// because the product overflows 64 bits for a minute's burst on a fast interface.
+// burstTicks returns how long it takes to send burst bytes at rate bytes per second, in the kernel's ticks of 64 ns. It
+// uses 128-bit arithmetic, because the product overflows 64 bits for a minute's burst on a fast interface.
 func burstTicks(burst, rate uint64) uint32 {
 	const second = 1e9 / 64
 	hi, lo := bits.Mul64(burst, second)
@@ -137,18 +139,19 @@ func (k *Kernel) applyBucket(index int, name string, r plan.Rate, state portStat
 	return k.runStep(fmt.Sprintf("limit %s to %s%s", name, r, in(namespace)), func() error { return netlink.QdiscReplace(want) })
 }
 
-// redirectSpec describes how a port's packets are redirected to shapers.
+// redirectSpec describes how a tap's packets are redirected to shapers.
 type redirectSpec struct {
-	kind    string // the qdisc that holds the filters: ingress, or clsact for both directions
-	targets []redirectTarget
+	kind    string           // the qdisc that holds the filters: ingress, or clsact for both directions
+	targets []redirectTarget // one for each redirected direction
 }
 
 // redirectTarget sends the packets of one direction to a shaper.
 type redirectTarget struct {
-	parent uint32 // the tc handle that selects the direction
-	to     netlink.Link
+	parent uint32       // the ID of the qdisc's hook for that direction
+	to     netlink.Link // the shaper
 }
 
+// String returns a text that identifies the redirects, for the cache in Kernel.redirects.
 func (l redirectSpec) String() string {
 	s := l.kind
 	for _, w := range l.targets {
@@ -167,8 +170,8 @@ func filterQdisc(kind string, index int) netlink.Qdisc {
 	return &netlink.Ingress{QdiscAttrs: attrs}
 }
 
-// redirect adds the filters that send a port's packets through shapers. The kernel cannot list the filters of all
-// devices in one request, so each port's filters are read only once, and then cached in k.redirects.
+// applyRedirects adds the filters that send a tap's packets through shapers, unless they exist. Listing filters takes a
+// request for each device, so each tap's filters are read only once, and then cached in k.redirects.
 func (k *Kernel) redirect(link netlink.Link, l redirectSpec, state portState, namespace string) error {
 	index := link.Attrs().Index
 	key := fmt.Sprint(namespace, " ", index)
@@ -196,7 +199,7 @@ func (k *Kernel) redirect(link netlink.Link, l redirectSpec, state portState, na
 	}
 
 	err := k.runStep("lead "+link.Attrs().Name+" through "+l.names()+in(namespace), func() error {
-		if hooked { // its filters are wrong, and deleting the qdisc deletes them
+		if hooked { // the qdisc exists but has the wrong filters; deleting it deletes them too
 			if err := netlink.QdiscDel(filterQdisc(l.kind, index)); err != nil {
 				return err
 			}
@@ -222,12 +225,12 @@ func (k *Kernel) redirect(link netlink.Link, l redirectSpec, state portState, na
 	return err
 }
 
-// redirectedTo returns the indexes of the shapers to which a port's clsact qdisc redirects. The kernel lists u32
-// filters of the same priority under both directions, so each filter can appear twice.
+// redirectedTo returns the device indexes of the shapers to which a tap's clsact qdisc redirects. The result is a set,
+// because the kernel can list the same filter under both directions.
 func redirectedTo(link netlink.Link) map[int]bool {
 	found := map[int]bool{}
 	for _, parent := range []uint32{netlink.HANDLE_MIN_INGRESS, netlink.HANDLE_MIN_EGRESS} {
-		// A port without the qdisc has no filters.
+		// Ignore errors: a tap without the qdisc has no filters.
 		filters, _ := nlmsg.Retry(func() ([]netlink.Filter, error) { return netlink.FilterList(link, parent) })
 		for _, f := range filters {
 			if u, ok := f.(*netlink.U32); ok {
@@ -238,7 +241,7 @@ func redirectedTo(link netlink.Link) map[int]bool {
 	return found
 }
 
-// dropRedirects removes a port's clsact qdisc if it still redirects to shapers.
+// removeRedirects removes a tap's clsact qdisc if it still redirects to shapers.
 func (k *Kernel) dropRedirects(link netlink.Link, state portState, namespace string) error {
 	if len(redirectedTo(link)) == 0 {
 		return nil
@@ -246,6 +249,7 @@ func (k *Kernel) dropRedirects(link netlink.Link, state portState, namespace str
 	return k.removeQdiscs(link, state, namespace, "clsact")
 }
 
+// shaperNames returns the names of the shapers, for the log.
 func (l redirectSpec) names() string {
 	var names []string
 	for _, w := range l.targets {
@@ -254,7 +258,7 @@ func (l redirectSpec) names() string {
 	return strings.Join(names, " and ")
 }
 
-// removeQdiscs removes the qdiscs of the given kinds from a port.
+// removeQdiscs removes the qdiscs of the given kinds from a tap.
 func (k *Kernel) removeQdiscs(link netlink.Link, state portState, namespace string, kinds ...string) error {
 	for _, q := range state.qdiscs[link.Attrs().Index] {
 		if !slices.Contains(kinds, q.Type()) {

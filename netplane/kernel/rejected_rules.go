@@ -14,10 +14,11 @@ import (
 
 // ruleKey identifies an iptables rule that was generated from a security group rule or a network ACL entry.
 type ruleKey struct {
-	family             plan.Family
-	table, chain, rule string
+	family             plan.Family // IPv4 or IPv6
+	table, chain, rule string      // rule is the rule's text, without its chain
 }
 
+// String returns the rule as arguments of iptables.
 func (r ruleKey) String() string {
 	s := fmt.Sprintf("-t %s -A %s %s", r.table, r.chain, r.rule)
 	if r.family == plan.IPv6 {
@@ -33,9 +34,9 @@ const retryRejectedAfter = 30
 // scratchChain is the chain in which rules are tested. No rule jumps to it, so it affects no packet.
 const scratchChain = "try"
 
-// applyTables makes the tables of a VPC's namespace match the plan, and reports whether it changed any. It runs in that
-// namespace. If the kernel rejects a rule of a security group or network ACL, the other rules are still written, and
-// rejectedRulesError reports the omitted rule.
+// applyTables makes the iptables tables (ip) and ebtables tables (bridge) of a VPC's namespace match the plan, and
+// reports whether it changed any. It runs in that namespace. If the kernel rejects a rule of a security group or
+// network ACL, the other rules are still written, and rejectedRulesError reports the omitted rule.
 func (k *Kernel) applyTables(ctx context.Context, namespace string, ip, bridge []plan.Table) (bool, error) {
 	s := k.tableCache(namespace)
 	s.expireRejected(ip)
@@ -51,7 +52,8 @@ func (k *Kernel) applyTables(ctx context.Context, namespace string, ip, bridge [
 	return k.writeTables(ctx, namespace, s.withoutRejected(ip), bridge)
 }
 
-// expireRejected forgets the rejected rules that have left the plan. When a retry is due, it forgets all of them.
+// expireRejected forgets the rejected rules that tables no longer contains. After retryRejectedAfter calls, it forgets
+// all rejected rules, so that they are tried again.
 func (s *tableState) expireRejected(tables []plan.Table) {
 	if len(s.rejected) == 0 {
 		return
@@ -67,7 +69,8 @@ func (s *tableState) expireRejected(tables []plan.Table) {
 	})
 }
 
-// isUserChain reports whether a chain holds the rules of a security group or a network ACL.
+// isUserChain reports whether a chain holds rules that a user of the cloud wrote: those of a security group or a
+// network ACL.
 func isUserChain(chain string) bool {
 	return strings.HasPrefix(chain, "sg-") || strings.HasPrefix(chain, "acl-")
 }
@@ -89,6 +92,8 @@ func (s *tableState) withoutRejected(tables []plan.Table) []plan.Table {
 	return out
 }
 
+// acceptedRules returns a chain's rules without those that the kernel rejected. An ACL's chain ends with a DROP in
+// place of its first rejected rule.
 func (s *tableState) acceptedRules(t plan.Table, c plan.Chain) []string {
 	refused := func(rule string) bool { return s.rejected[ruleKey{t.Family, t.Name, c.Name, rule}] }
 	if strings.HasPrefix(c.Name, "acl-") {
@@ -103,12 +108,12 @@ func (s *tableState) acceptedRules(t plan.Table, c plan.Chain) []string {
 // findRejected tests the rules of security groups and ACLs in the scratch chain, and records those that the kernel
 // rejects. It reports whether it found any new ones.
 func (k *Kernel) findRejected(ctx context.Context, s *tableState, namespace string, tables []plan.Table) (found bool, err error) {
-	s.valid = false // the scratch chain changes the tables and the generation, so the cache is stale
+	s.valid = false // writing the scratch chain changes the kernel's tables, so the cached copy is stale
 	for _, t := range tables {
 		var rules []ruleKey
 		for _, c := range t.Chains {
 			if !isUserChain(c.Name) || (s.ip != nil && slices.ContainsFunc(chainsOf(s.ip, t.Family, t.Name), func(o plan.Chain) bool { return o.Name == c.Name && slices.Equal(o.Rules, c.Rules) })) {
-				continue // a chain that the kernel already has cannot have caused the failure
+				continue // only changed user chains are suspects; the kernel has accepted the unchanged ones
 			}
 			for _, r := range c.Rules {
 				if of := (ruleKey{t.Family, t.Name, c.Name, r}); !s.rejected[of] {
@@ -143,6 +148,7 @@ func (k *Kernel) findRejected(ctx context.Context, s *tableState, namespace stri
 	return found, nil
 }
 
+// chainsOf returns the chains of the table with the given IP version and name.
 func chainsOf(tables []plan.Table, f plan.Family, name string) []plan.Chain {
 	if i := slices.IndexFunc(tables, func(t plan.Table) bool { return t.Family == f && t.Name == name }); i >= 0 {
 		return tables[i].Chains
@@ -150,7 +156,8 @@ func chainsOf(tables []plan.Table, f plan.Family, name string) []plan.Chain {
 	return nil
 }
 
-// bisectRejected returns the rules that the kernel rejects. It finds them by bisection.
+// bisectRejected returns those of the rules that the kernel rejects. It tries them all at once, and if that fails, each
+// half in turn.
 func (k *Kernel) bisectRejected(ctx context.Context, rules []ruleKey) ([]ruleKey, error) {
 	switch err := k.tryRules(ctx, rules[0].family, rules[0].table, rules); {
 	case err == nil:

@@ -17,14 +17,16 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// applyRelay prepares a load balancer node so that targets see their clients' addresses. It runs in the node's
-// namespace.
+// applyRelay lets a load balancer relay connections: forward them so that the targets (its backend servers) see the
+// clients' addresses. It runs in the load balancer's network namespace.
 //
-// HAProxy would need root to connect from a client's address. Instead it connects to the client's address, from an
-// address in plan.RelayRange that stands for the target. NAT then makes the target the destination, and the client the
-// source. This function makes that range local, and adds the rule that changes the source.
+// The load balancer's proxy, HAProxy, would need root to connect from a client's address. Instead it connects to the
+// client's address, from an address in plan.RelayRange that stands for the target. NAT then makes the target the
+// destination, and the client the source. This function lets programs bind to addresses in that range, and adds the
+// rule that changes the source.
 //
-// A node that stops relaying keeps the address and the rule, which have no effect without HAProxy's connections.
+// If b.Relays later becomes false, the address and the rule stay. They have no effect unless HAProxy opens such
+// connections.
 func (k *Kernel) applyRelay(b plan.ServiceNamespace) error {
 	if !b.Relays {
 		return nil
@@ -35,7 +37,7 @@ func (k *Kernel) applyRelay(b plan.ServiceNamespace) error {
 		return fmt.Errorf("find the loopback device: %w", err)
 	}
 
-	// On the loopback device, an address makes its whole prefix local.
+	// An address on the loopback device lets programs bind to every address in its prefix.
 	own := plan.Address{Link: "lo", Prefix: netip.PrefixFrom(plan.RelayRange.Addr().Next(), plan.RelayRange.Bits())}
 	if err := k.applyAddresses(lo, plan.Namespace{Name: b.Name, Addresses: []plan.Address{own}}); err != nil {
 		return err
@@ -56,7 +58,7 @@ func (k *Kernel) applyRelay(b plan.ServiceNamespace) error {
 	}
 	chains, err := conn.ListChainsOfTableFamily(table.Family)
 	if err != nil || slices.ContainsFunc(chains, func(c *nftables.Chain) bool { return c.Table.Name == table.Name }) {
-		return err // an existing chain has its rule, because one transaction created both
+		return err // nil if the chain exists; it then has its rule, because one transaction created both
 	}
 
 	conn.AddTable(table)
@@ -65,8 +67,9 @@ func (k *Kernel) applyRelay(b plan.ServiceNamespace) error {
 	return k.runStep("add the relay rule"+in(b.Name), conn.Flush)
 }
 
-// ReturnsReplies reports whether the kernel can send a target's replies back to the load balancer node that forwarded
-// the request (see plan.Forwarder). It tests the required rules once, in a temporary network namespace.
+// CanReturnReplies reports whether the kernel can send a target's replies back through the load balancer that forwarded
+// the request. That needs special rules if the load balancer kept the client's source address, because the replies are
+// then addressed to the client. It tests those rules once, in a temporary network namespace.
 var ReturnsReplies = sync.OnceValue(func() bool {
 	return netns.OnThread(func() error {
 		if err := unix.Unshare(unix.CLONE_NEWNET); err != nil {
@@ -86,7 +89,8 @@ var ReturnsReplies = sync.OnceValue(func() bool {
 })
 
 // relayRule returns the nftables rule "ip saddr 240.0.0.0/4 snat to ct original ip daddr", which iptables cannot
-// express. It replaces a relay source address with the address to which the connection was originally opened.
+// express. It replaces a source address in plan.RelayRange with the connection's original destination, which is the
+// client's address.
 func relayRule() []expr.Any {
 	const sourceOffset = 12 // in the IPv4 header
 	return []expr.Any{

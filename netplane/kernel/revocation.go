@@ -20,28 +20,33 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// This file decides what happens to open connections after a change. The firewall lets a tracked connection pass
-// without checking the rules again, so closing it means deleting its conntrack entry.
+// This file decides what happens to open connections after a change. The kernel records each connection in its
+// connection tracker (conntrack), and the firewall lets the packets of a recorded connection pass without checking the
+// rules again. Closing a connection therefore means deleting its conntrack entry.
 //
-// When a security group rule is removed, Mica behaves like EC2. Connections that EC2 would track continue. The others
-// are paused: they resume if a rule allows them again soon, and otherwise end. Any other change, such as to an
-// interface's groups, routes or addresses, closes the connections that are no longer allowed.
+// When a security group rule is removed, Mica behaves like EC2. Most connections that the rule admitted continue. The
+// exception is TCP and UDP traffic that the rules allowed for all addresses in both directions, for which EC2 keeps no
+// state. Those connections are paused: they resume if a rule allows them again soon, and otherwise end. Any other
+// change, such as to an interface's groups, routes or addresses, closes the connections that are no longer allowed.
 
-// maxPause is how long a paused connection can still be resumed. Its endpoints give up after a few minutes anyway.
+// maxPause is how long a paused connection can still be resumed. Its client and server give up after a few minutes
+// anyway.
 const maxPause = 10 * time.Minute
 
 // maxPausedFlows limits the number of paused connections that are kept for each VPC.
 const maxPausedFlows = 1 << 16
 
-// pausedFlow is a connection whose conntrack entry was deleted only because a rule was removed.
+// pausedFlow is a connection whose conntrack entry was deleted because a security group rule was removed. It is
+// restored if a rule allows it again.
 type pausedFlow struct {
 	pausedAt time.Time
-	entry    conntrack.MigratedFlow
-	flow     plan.Flow
-	ends     [2]string // the IDs of the interfaces at both ends; the addresses may have other owners when the rule returns
+	entry    conntrack.MigratedFlow // a copy of the deleted conntrack entry, in a form that can be restored
+	flow     plan.Flow              // the connection's addresses and ports, for checking it against the rules
+	ends     [2]string              // the IDs of the interfaces at both ends, to notice if an address moves to another interface
 }
 
-// markApplied records that a VPC now matches its plan, and which security group rules this plan has removed.
+// markApplied records that a VPC now matches its plan n. It also remembers the security group rules that were removed
+// since the previous plan, because their connections may continue.
 func (k *Kernel) markApplied(n plan.Namespace) {
 	if was, known := k.vpcModels[n.VPCID]; known && !k.cfg.EndRevoked {
 		if gone := plan.RemovedRules(was, n.VPC); len(gone)+len(k.removedRules[n.VPCID]) > 0 {
@@ -60,20 +65,22 @@ func (k *Kernel) forgetVPC(vpcID string) {
 	delete(k.paused, vpcID)
 }
 
-// EndRevoked closes the connections that recent calls of Update and Amend have forbidden. It is a separate call because
-// it is slow: to list the connections of one namespace, the kernel scans the conntrack table of all namespaces.
+// EndRevoked closes the connections that are no longer allowed after the changes that Update and Amend have applied. It
+// is a separate call because it is slow: to list the connections of one namespace, the kernel scans the conntrack table
+// of all namespaces.
 func (k *Kernel) EndRevoked() error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	return k.endRevoked()
 }
 
+// endRevokedLocked does the work of EndRevoked. The caller holds k.mu.
 func (k *Kernel) endRevoked() error {
 	var errs []error
 	for id := range k.pendingRevocations {
 		n, ok := k.applied[id]
 		if !ok {
-			continue // checked again after the VPC has been applied
+			continue // the VPC stays pending until its plan has been applied
 		}
 
 		err := netns.In(n.Name, func() error {
@@ -155,27 +162,29 @@ func (k *Kernel) endFlows(vpcID string) error {
 	return nil
 }
 
-// serverBlockTime is how long the server of a closed TCP connection is blocked from sending on it. Linux retransmits
-// for about 15 minutes.
+// serverBlockTime is how long the server of a closed TCP connection is blocked from sending on it. It outlasts Linux's
+// retransmissions, which continue for about 15 minutes.
 const serverBlockTime = 20 * time.Minute
 
-// silenceServer blocks the server's packets of a closed TCP connection, by adding the connection to the ipset
-// plan.EndedSet. Otherwise the server's egress rules would let it keep sending.
+// blockServerPackets blocks what the server still sends on a closed TCP connection, by adding the connection to an
+// ipset (a kernel set) whose members the firewall drops. Otherwise the server's next packet would count as a new
+// outgoing connection, which its security groups may allow.
 func silenceServer(e conntrack.Entry) {
 	if e.Orig.Protocol != unix.IPPROTO_TCP || !e.Answered() {
 		return
 	}
 	server, client := e.Reply.Src.Addr(), e.Orig.Src
 
-	// Ignore errors: the connection must be closed even if the set is full. The client's segments are blocked in any
-	// case.
+	// Ignore errors: the connection must be closed even if the set is full. The client's packets are blocked in any
+	// case, because no rule admits them now.
 	_ = netlink.IpsetAdd(plan.EndedSet(plan.FamilyOf(server)), &netlink.IPSetEntry{
 		IP: server.AsSlice(), Protocol: &e.Orig.Protocol, Port: new(client.Port()), IP2: client.Addr().AsSlice(),
 		Timeout: new(uint32(serverBlockTime.Seconds())), Replace: true,
 	})
 }
 
-// relabel updates a connection's conntrack labels, which record the interfaces that have admitted the connection.
+// relabel sets the labels of a conntrack entry to state. Labels are bits in the entry, in which Mica records the
+// interfaces whose security groups have allowed the connection.
 func (k *Kernel) relabel(e conntrack.Entry, state plan.State, namespace string) error {
 	if state == e.State {
 		return nil
@@ -188,7 +197,7 @@ func describeFlow(f plan.Flow) string {
 }
 
 // resumePaused restores the conntrack entries of paused connections that a rule allows again. It forgets the
-// connections that waited too long, or whose addresses have changed owner.
+// connections that waited too long, or whose addresses now belong to other interfaces.
 func (k *Kernel) resumePaused(vpcID string) error {
 	if len(k.paused[vpcID]) == 0 {
 		return nil
@@ -221,6 +230,7 @@ func (k *Kernel) removedRulesFile() string {
 	return filepath.Join(k.cfg.StateDir, "lapsed-"+k.cfg.Prefix+".json")
 }
 
+// loadRemovedRules reads k.removedRules from its file. If that fails, the map is empty.
 func (k *Kernel) loadRemovedRules() {
 	b, err := os.ReadFile(k.removedRulesFile())
 	if err == nil {
@@ -235,6 +245,7 @@ func (k *Kernel) loadRemovedRules() {
 	k.savedRemovedRules = cloneRemovedRules(k.removedRules)
 }
 
+// saveRemovedRules writes k.removedRules to its file, if it has changed.
 func (k *Kernel) saveRemovedRules() error {
 	if reflect.DeepEqual(k.removedRules, k.savedRemovedRules) {
 		return nil

@@ -19,12 +19,14 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// applyHostFilters writes the host's sysctls, Mica's chains in the host's iptables, and the jumps to those chains. It
-// changes no other rules, because the owner, Docker or firewalld may have written them.
+// applyHostFilters writes the host's sysctls, Mica's chains in the host's iptables, and the jumps: the rules in the
+// built-in chains that send packets through Mica's chains. It changes no other rules, because the machine's
+// administrator, Docker or firewalld may have written them.
 func (k *Kernel) applyHostFilters(ctx context.Context, r plan.HostNamespace) error {
 	var plain []plan.Sysctl
 	for _, s := range r.Sysctls {
-		if !strings.Contains(s.Path, "/conf/"+r.LinkPattern) { // applyVeth sets the sysctls of Mica's links after it creates them
+		// Skip the sysctls of Mica's own devices, which applyVeth sets after it creates them.
+		if !strings.Contains(s.Path, "/conf/"+r.LinkPattern) {
 			plain = append(plain, s)
 		}
 	}
@@ -60,13 +62,15 @@ func (k *Kernel) applyHostFilters(ctx context.Context, r plan.HostNamespace) err
 		return err
 	}
 
-	// If another program displaced a jump between our steps, the next Apply reads the tables again.
+	// Trust the cache only if the jumps are now right. Another program may have inserted a rule before them meanwhile;
+	// the next Apply then reads the tables again.
 	s.ip, s.jumps, s.valid = r.Tables, r.Jumps, diffJumps(r, read).none()
 	return nil
 }
 
 // writeHostFilters changes the host's jumps and chains in the order that iptables requires: a chain must exist before a
-// jump to it is added, and can be deleted only after its last jump.
+// jump to it is added, and can be deleted only after its last jump. input and names are the results of
+// hostRestoreInput.
 func (k *Kernel) writeHostFilters(ctx context.Context, input string, names []string, jumps jumpChanges) error {
 	if err := k.deleteJumps(ctx, jumps.obsolete); err != nil {
 		return err
@@ -108,7 +112,7 @@ func hostRestoreInput(s *tableState, r plan.HostNamespace, read savedTables, jum
 	return input.String(), names
 }
 
-// filterChains returns a view of the table with only the chains that ours accepts.
+// withOnlyChains returns a view of the table with only the chains for which keep returns true.
 func (t *savedTable) filterChains(ours func(string) bool) *savedTable {
 	if t == nil {
 		return nil
@@ -122,27 +126,29 @@ func (t *savedTable) filterChains(ours func(string) bool) *savedTable {
 	return out
 }
 
-// isMicaChain reports whether a chain belongs to this installation. It compares the whole name, because another
-// installation's prefix may begin with this one's.
+// isMicaChain reports whether a chain belongs to this Mica installation. It checks the whole name, not only the prefix,
+// because the prefix of another installation on this host may begin with the same text.
 func isMicaChain(r plan.HostNamespace, chain string) bool {
 	name, ok := strings.CutPrefix(chain, r.ChainPrefix)
 	return ok && (name == "TUNNELS" || name == "MEMBERS" || name == "SOURCES" || slices.Contains(hostChains, name))
 }
 
-// routePriority returns the metric of the host's unreachable routes. It is derived from the prefix, so it identifies
-// the routes of this installation.
+// unreachableMetric returns the metric (priority) of the "unreachable" routes that applyUnreachable writes. It is a
+// hash of this installation's name prefix, and so tells those routes apart from anyone else's.
 func (k *Kernel) routePriority() int {
 	return 1<<24 | int(crc32.ChecksumIEEE([]byte(k.cfg.Prefix))&0xffff)
 }
 
-// applyHostLinks configures the host's ends of the links to the VPCs: IPv6, routes, neighbours and proxy ARP entries.
+// applyHostLinks configures the host's ends of the links to the VPCs: IPv6, routes and neighbour (ARP) entries. It also
+// adds the proxy ARP entries, with which the host answers ARP requests for the guests' public addresses.
 func (k *Kernel) applyHostLinks(ctx context.Context, r plan.HostNamespace) error {
 	err := k.applyHostIPv6(ctx, r)
 	if err != nil {
 		err, r = fmt.Errorf("the host's IPv6: %w", err), withoutDisabledIPv6(r)
 	}
 
-	// Restore the sysctls last, so that the proxy entries exist before an older release's proxy_arp is turned off.
+	// Undo obsolete sysctls last. An older release answered ARP through the sysctl proxy_arp, which must stay on until
+	// the proxy ARP entries replace it.
 	return errors.Join(err, k.applyHostRoutes(r), k.applyProxyARP(r), k.undoUnplannedSysctls(r))
 }
 
@@ -151,7 +157,7 @@ func (k *Kernel) applyHostRoutes(r plan.HostNamespace) error {
 	for _, l := range r.Links {
 		link, err := netlink.LinkByName(l.Name)
 		if err != nil && l.LeadsToVPNServer() {
-			continue // connectVPNToHost creates it later
+			continue // the link to a VPN server does not exist yet; connectVPNToHost creates it later
 		}
 		if err != nil {
 			return fmt.Errorf("link %s: %w", l.Name, err)
@@ -174,8 +180,8 @@ func (k *Kernel) applyHostRoutes(r plan.HostNamespace) error {
 	return k.applyUnreachable(r.Routes)
 }
 
-// applyUnreachable writes the host's "unreachable" routes. They reject packets for public addresses that no interface
-// has, which would otherwise follow the default route back out.
+// applyUnreachable writes the host's "unreachable" routes. They reject packets for those of the cloud's public
+// addresses that are not in use. Such packets would otherwise follow the default route back out.
 func (k *Kernel) applyUnreachable(routes []plan.Route) error {
 	filter := &netlink.Route{Type: unix.RTN_UNREACHABLE, Table: unix.RT_TABLE_MAIN}
 	have, err := nlmsg.Retry(func() ([]netlink.Route, error) {
@@ -225,7 +231,7 @@ func (k *Kernel) applyVeth(r plan.HostNamespace, n plan.Namespace) error {
 	l := r.Links[i]
 	link, err := netlink.LinkByName(l.Name)
 	if err == nil && (link.Type() != "veth" || !hasVethPeer(n.Name, l.Peer, link.Attrs().Index)) {
-		// The peer is missing, or another kind of device has this name. Create the pair again.
+		// The other end is missing from the namespace, or another kind of device has this name. Create the pair again.
 		if err := k.runStep("delete link "+l.Name, func() error { return netlink.LinkDel(link) }); err != nil {
 			return err
 		}
@@ -246,7 +252,8 @@ func (k *Kernel) applyVeth(r plan.HostNamespace, n plan.Namespace) error {
 	}
 
 	var own []plan.Sysctl
-	if link.Attrs().Flags&net.FlagUp == 0 { // applyHostIPv6 enables IPv6 after it has written the host's IPv6 rules
+	// A new link starts without IPv6; applyHostIPv6 enables it once the host's IPv6 firewall rules exist.
+	if link.Attrs().Flags&net.FlagUp == 0 {
 		own = append(own, disableIPv6(l.Name))
 	}
 	for _, s := range r.Sysctls {
@@ -272,7 +279,8 @@ func hasVethPeer(namespace, name string, index int) bool {
 	return err == nil && ok
 }
 
-// createVeth creates a veth pair with one end in the calling thread's namespace, and the peer in the named namespace.
+// createVeth creates a veth pair with one end in the calling thread's namespace, and the other end in the named
+// namespace.
 func createVeth(l plan.Link, namespace string) error {
 	ns, err := netns.Open(namespace)
 	if err != nil {
@@ -287,8 +295,9 @@ func createVeth(l plan.Link, namespace string) error {
 	})
 }
 
-// removeHostLinks deletes Mica's veths and taps in the host's namespace that the plan does not contain. It keeps all
-// taps while d.Keep lists a VPC that must stay unchanged, because they may belong to that VPC.
+// removeHostLinks deletes Mica's veths and taps (the host's ends of guests' network cards) in the host's namespace that
+// the plan does not contain. It keeps all taps while d.Keep lists a VPC that must stay unchanged, because any tap may
+// belong to that VPC.
 func (k *Kernel) removeHostLinks(d plan.Desired) []error {
 	links, err := nlmsg.Retry(netlink.LinkList)
 	if err != nil {

@@ -16,6 +16,9 @@ import (
 	"github.com/micacloud/mica/netplane/kernel/netns"
 )
 
+// This file finds out which ports a firewall of the host blocks. It copies the firewall's rules into a temporary
+// network namespace, and sends packets to that copy from a second namespace.
+
 // Port is a TCP or UDP port.
 type Port struct {
 	Protocol string // tcp or udp
@@ -25,16 +28,16 @@ type Port struct {
 // Interface is the host's network device at which packets from other machines arrive.
 type Interface struct {
 	Device  string
-	Address netip.Prefix // the host's address, with the length of its network
+	Address netip.Prefix // the host's address, with the prefix length of its network
 }
 
-// These documentation addresses stand for any machine beyond the host's own networks.
+// These addresses, reserved for documentation, stand for an arbitrary machine outside the host's own networks.
 var (
 	remote  = netip.MustParseAddr("203.0.113.1")
 	remote6 = netip.MustParseAddr("2001:db8:ffff::1")
 )
 
-// InterfaceWith returns the interface that has an address. For the unspecified address, it returns the interface of the
+// InterfaceWith returns the interface that has the given address. For 0.0.0.0 or ::, it returns the interface of the
 // IPv4 default route. The result is false if there is no such interface.
 func InterfaceWith(address netip.Addr) (Interface, bool) {
 	if address.IsUnspecified() {
@@ -58,8 +61,8 @@ func InterfaceWith(address netip.Addr) (Interface, bool) {
 	return Interface{}, false
 }
 
-// Network returns the network to which the interface is attached. If that network has at most two addresses, it returns
-// the whole address space instead.
+// Network returns the network from which clients are expected: the one to which the interface is attached. If that
+// network has at most two addresses, it has no room for clients, so Network returns the whole address space.
 func (i Interface) Network() netip.Prefix {
 	if isPointToPoint(i.Address) {
 		return everywhere(i.Address.Addr())
@@ -76,17 +79,18 @@ func everywhere(a netip.Addr) netip.Prefix { return netip.PrefixFrom(a, 0).Maske
 // Admission says which machines can reach a port. The zero value means that the port is closed.
 type Admission struct {
 	Network bool           // an arbitrary machine in the interface's network can reach it
-	Named   []netip.Prefix // otherwise: the addresses and networks from the firewall's rules that can reach it
+	Named   []netip.Prefix // if Network is false: those addresses and networks named in the firewall's rules that can reach it
 }
 
-// maxNamed limits how many addresses from the rules are tested, because a block list can name many thousands.
+// maxRuleSources limits how many addresses from the rules are tested, because a block list can name many thousands.
 const maxNamed = 64
 
+// addressPattern matches an IPv4 or IPv6 address, with an optional prefix length, in the text of a rule.
 var namedAddress = regexp.MustCompile(`\b(\d+\.\d+\.\d+\.\d+|[0-9a-f]+:[0-9a-f]*:[0-9a-f:]*)(/\d+)?`)
 
-// senders returns the networks from which to test: the interface's network, and then each network that the rules name
-// and that is routed through the interface. A port that is open only to certain machines must not be reported as
-// closed.
+// sourceNetworks returns the networks from which to send test packets: the interface's network, and then each network
+// that the rules name and that is routed through the interface. The latter are needed so that a port that is open only
+// to certain machines is not reported as closed.
 func (f Firewall) senders(at Interface) []netip.Prefix {
 	all := []netip.Prefix{at.Network()}
 	link, err := netlink.LinkByName(at.Device)
@@ -115,8 +119,8 @@ func (f Firewall) senders(at Interface) []netip.Prefix {
 	return all
 }
 
-// sampleAddress returns the address of another machine in a network. It avoids the first address, which is often the
-// router's and can have its own rules.
+// sampleAddress returns an address in p that is not the host's own. It avoids the network's first usable address, which
+// is often the router's and can have its own rules.
 func sampleAddress(p netip.Prefix, at Interface) netip.Addr {
 	first := p.Masked().Addr()
 	switch {
@@ -133,7 +137,7 @@ func sampleAddress(p netip.Prefix, at Interface) netip.Addr {
 	return first.Next()
 }
 
-// Admits reports for each port which machines the firewall lets through to it.
+// Admits reports, for each port, which machines the firewall lets connect through the interface at.
 func (f Firewall) Admits(ctx context.Context, at Interface, ports []Port) (map[Port]Admission, error) {
 	networks := f.senders(at)
 	var sources []netip.Addr
@@ -170,7 +174,8 @@ func (f Firewall) Admits(ctx context.Context, at Interface, ports []Port) (map[P
 	return out, nil
 }
 
-// buildHost moves the thread to a new namespace with a copy of the firewall, and listens on the ports there.
+// enterFirewallCopy moves the thread to a new namespace and loads a copy of the firewall there. It then listens on the
+// ports at the address local, and stores the sockets in s.
 func (f Firewall) buildHost(ctx context.Context, local netip.Addr, ports []Port, s *sockets) error {
 	if err := unix.Unshare(unix.CLONE_NEWNET); err != nil {
 		return fmt.Errorf("create a network namespace: %w", err)
@@ -195,8 +200,9 @@ func (f Firewall) buildHost(ctx context.Context, local netip.Addr, ports []Port,
 	return nil
 }
 
-// buildSenders moves the thread from the namespace with the firewall's copy to a new namespace that has the source
-// addresses. It connects the two with a veth pair.
+// enterSenderNamespace moves the thread from the namespace with the firewall's copy to a new namespace that has the
+// source addresses. It connects the two with a veth pair (a virtual cable), whose end at the firewall gets the name and
+// address of at.
 func buildSenders(at Interface, sources []netip.Addr) error {
 	inHost, err := netlink.NewHandle(unix.NETLINK_ROUTE)
 	if err != nil {
@@ -228,7 +234,7 @@ func buildSenders(at Interface, sources []netip.Addr) error {
 	return errors.Join(configure(inHost, at.Device, at.Address), configure(&netlink.Handle{}, device, own...))
 }
 
-// configure brings a device up with its addresses and the default route.
+// configureDevice gives a device the addresses, brings it up, and routes all destinations through it.
 func configure(h *netlink.Handle, device string, addresses ...netip.Prefix) error {
 	link, err := h.LinkByName(device)
 	if err != nil {
@@ -260,10 +266,11 @@ func sockaddr(a netip.Addr, port int) unix.Sockaddr {
 // sockets holds the non-blocking sockets of one test. They are raw file descriptors, because package net would need a
 // thread in the namespace for each concurrent dial.
 type sockets struct {
-	all       []int
-	listeners map[Port]int
+	all       []int        // every open descriptor, so that close can release it
+	listeners map[Port]int // the listening descriptor of each tested port
 }
 
+// open returns a new TCP or UDP socket that is bound to local and port.
 func (s *sockets) open(protocol string, local netip.Addr, port int) (int, error) {
 	family, kind := unix.AF_INET, unix.SOCK_STREAM
 	if local.Is6() {
@@ -292,7 +299,7 @@ func (s *sockets) close() {
 	}
 }
 
-// send opens a connection or sends a datagram from each source to each port.
+// send opens a connection or sends a datagram from each source to each port of the address to.
 func (s *sockets) send(to netip.Addr, ports []Port, sources []netip.Addr) error {
 	for _, p := range ports {
 		for _, source := range sources {
@@ -315,16 +322,15 @@ func (s *sockets) send(to netip.Addr, ports []Port, sources []netip.Addr) error 
 	return nil
 }
 
-// receive polls the listeners pollRounds times. A veth normally delivers a packet at once, so waiting matters only for
-// a new link or a busy kernel. The total time is long enough for a lost ARP request or neighbour solicitation to be
-// repeated.
+// receive checks the listeners pollRounds times, pollInterval apart. Packets normally arrive at once, but the total
+// time must let the sender repeat a lost ARP request or its IPv6 equivalent.
 const (
 	pollRounds   = 30
 	pollInterval = 50 * time.Millisecond
 )
 
-// receive returns the sources whose packets arrived at each port. It stops early once the source enough has reached all
-// ports.
+// receive returns, for each port, the sources whose packets arrived. It stops early once packets from the address
+// decisive have reached all ports, because the other sources then do not matter.
 func (s *sockets) receive(enough netip.Addr) map[Port]map[netip.Addr]bool {
 	arrived := map[Port]map[netip.Addr]bool{}
 	for p := range s.listeners {
@@ -347,7 +353,8 @@ func (s *sockets) receive(enough netip.Addr) map[Port]map[netip.Addr]bool {
 	return arrived
 }
 
-// next returns the source of a connection or datagram that waits at a listener.
+// nextSource takes one waiting connection or datagram from fd, the listener of port p, and returns its source address.
+// The result is false if nothing is waiting.
 func (s *sockets) next(p Port, fd int) (netip.Addr, bool) {
 	var from unix.Sockaddr
 	var err error

@@ -17,10 +17,10 @@ import (
 	"github.com/micacloud/mica/internal/base/filelock"
 )
 
-// dir is where iproute2 keeps named namespaces.
+// dir is where "ip netns" keeps named namespaces, one file for each.
 const dir = "/run/netns"
 
-// threadNS is the calling thread's namespace. /proc/self would be the main thread's.
+// threadNS is the path of the calling thread's network namespace. /proc/self would give the main thread's.
 const threadNS = "/proc/thread-self/ns/net"
 
 // Open returns a handle of the named namespace.
@@ -113,8 +113,8 @@ func shareDir() error {
 		return err
 	}
 
-	// The directory is not a mount point yet. A second bind would duplicate every mount below it, so take the lock that
-	// "ip netns add" takes, and check again.
+	// The directory is not a mount point yet, so bind-mount it on itself. If two processes both did that, every mount
+	// below it would be duplicated. So take the lock that "ip netns add" takes, and check again.
 	lock, err := filelock.Wait(dir, os.O_RDONLY)
 	if err != nil {
 		return err

@@ -19,12 +19,13 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// tuple identifies a probe's connection in connection tracking.
+// tuple identifies the connection of a probe (a test packet) in conntrack, the kernel's table of connections.
 type tuple struct {
-	protocol uint8
+	protocol uint8          // the IP protocol number
 	src, dst netip.AddrPort // for ICMP, the source port is the echo request's ID
 }
 
+// tuple returns the key under which conntrack records the probe.
 func (p Packet) tuple() tuple {
 	t := tuple{uint8(p.Protocol), netip.AddrPortFrom(p.Source, uint16(p.SourcePort)), netip.AddrPortFrom(p.Destination, uint16(p.Port))}
 	if isEcho(p.Protocol) {
@@ -33,6 +34,7 @@ func (p Packet) tuple() tuple {
 	return t
 }
 
+// tupleOf converts a tuple from package conntrack, so that it can be compared with Packet.tuple.
 func tupleOf(t conntrack.Tuple) tuple {
 	if isEcho(int(t.Protocol)) {
 		t.Src = netip.AddrPortFrom(t.Src.Addr(), t.ICMPID)
@@ -40,7 +42,8 @@ func tupleOf(t conntrack.Tuple) tuple {
 	return tuple{t.Protocol, t.Src, t.Dst}
 }
 
-// watchedNamespace is a network namespace whose connections are watched. vpc is empty for a NAT gateway's namespace.
+// watchedNamespace is a network namespace whose connections are watched. vpc is the ID of its VPC, or empty for a NAT
+// gateway's namespace.
 type watchedNamespace struct{ vpc, namespace string }
 
 func watchedNamespaces(list []plan.Namespace) (out []watchedNamespace) {
@@ -53,23 +56,24 @@ func watchedNamespaces(list []plan.Namespace) (out []watchedNamespace) {
 // conntrackEvent is a connection tracking event about the probe. The kernel reports a new connection only after its
 // first packet has passed all firewall rules, so an event proves that the probe passed.
 type conntrackEvent struct {
-	place       watchedNamespace
-	tuple       tuple
-	answered    bool
-	to, replyTo netip.AddrPort // the destinations of the probe and of its replies, after NAT
-	entry       conntrack.Entry
+	place       watchedNamespace // where the event occurred
+	tuple       tuple            // the connection, before NAT
+	answered    bool             // a reply or a refusal came back
+	to, replyTo netip.AddrPort   // the destinations of the probe and of its replies, after NAT
+	entry       conntrack.Entry  // the kernel's entry, kept so that it can be deleted
 }
 
 // conntrackWatch subscribes to connection tracking events. Reading the table afterwards would miss a refused
 // connection, because a TCP reset deletes the entry at once.
 type conntrackWatch struct {
-	match   func(tuple) bool
+	match   func(tuple) bool     // selects the connections to report
 	onEvent func(conntrackEvent) // called from one goroutine for each namespace
-	sockets []*os.File
-	readers sync.WaitGroup
+	sockets []*os.File           // one for each namespace
+	readers sync.WaitGroup       // the goroutines that read the sockets
 }
 
-// watchConntrack calls see for each event in the namespaces whose connection satisfies match.
+// watchConntrack watches the namespaces in places, and calls onEvent for each event about a connection that satisfies
+// match.
 func watchConntrack(places []watchedNamespace, match func(tuple) bool, see func(conntrackEvent)) (*conntrackWatch, error) {
 	w := &conntrackWatch{match: match, onEvent: see}
 	const groups = 1<<(unix.NFNLGRP_CONNTRACK_NEW-1) | 1<<(unix.NFNLGRP_CONNTRACK_UPDATE-1) | 1<<(unix.NFNLGRP_CONNTRACK_DESTROY-1)
@@ -99,6 +103,7 @@ func (w *conntrackWatch) close() {
 	}
 }
 
+// readEvents passes the matching events from the socket f of the namespace at to onEvent, until the watch is closed.
 func (w *conntrackWatch) read(f *os.File, at watchedNamespace) {
 	buf := make([]byte, 1<<17)
 	for {
@@ -128,9 +133,9 @@ func parseEvent(kind uint16, body []byte, match func(tuple) bool) (s conntrackEv
 	return conntrackEvent{tuple: tupleOf(e.Orig), answered: ended || e.Answered(), to: e.Reply.Src, replyTo: e.Reply.Dst, entry: e}, true
 }
 
-// awaitOutcome waits for the probe to pass the firewalls, and then for a reply, and records both in out. own is the
-// sender's VPC, and places is the number of watched namespaces. If no reply comes, it deletes the probe's conntrack
-// entries.
+// awaitOutcome reads events until the probe has passed all firewalls and got a reply, or a timeout expires, and records
+// the outcome in out. own is the ID of the sender's VPC, and places is the number of watched namespaces. If no reply
+// comes, it deletes the probe's conntrack entries.
 func awaitOutcome(ctx context.Context, sights <-chan conntrackEvent, own string, places int, out *Result) error {
 	seen := map[string]conntrackEvent{}
 	timer := time.NewTimer(waitVerdict)

@@ -14,17 +14,18 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// savedChain is a chain as iptables-save -c prints it.
+// savedChain is a chain of firewall rules with its packet counters, as iptables-save -c prints it.
 type savedChain struct {
 	table, name string
-	policy      string // "-" for a chain that is not built in
+	policy      string // the verdict for packets that no rule decides; "-" for a chain that is not built in
 	packets     uint64 // the number of packets to which the policy applied
 	rules       []savedRule
 }
 
+// savedRule is one rule of a savedChain.
 type savedRule struct {
 	text    string // without the counters
-	packets uint64
+	packets uint64 // the number of packets that matched the rule
 }
 
 // parseCounters parses the output of iptables-save -c.
@@ -57,6 +58,7 @@ func parseCounters(r io.Reader) (out []savedChain) {
 	return out
 }
 
+// chainIndex returns the position of a table's chain in list, or -1.
 func chainAt(list []savedChain, table, name string) int {
 	return slices.IndexFunc(list, func(c savedChain) bool { return c.table == table && c.name == name })
 }
@@ -65,8 +67,8 @@ func chainAt(list []savedChain, table, name string) int {
 // them.
 var builtinChains = [][2]string{{"raw", "PREROUTING"}, {"nat", "PREROUTING"}, {"filter", "INPUT"}, {"filter", "FORWARD"}, {"nat", "POSTROUTING"}}
 
-// increasedCounters returns the rules and policies whose counters increased between two readings, in the order in which
-// a packet passes them.
+// increasedCounters returns the rules and policies whose counters increased between two readings of a VPC's firewall,
+// in the order in which a packet passes them.
 func increasedCounters(vpc string, before, after []savedChain) (out []Counter) {
 	met := map[string]bool{}
 	var walk func(c savedChain)
@@ -115,7 +117,8 @@ func targetOf(rule string) string {
 	return ""
 }
 
-// readCounters reads the firewall rules and their counters in each namespace, with iptables-save or ip6tables-save.
+// readCounters returns the firewall chains and their counters for each namespace in list. It runs iptables-save or
+// ip6tables-save, depending on the IP version f.
 func readCounters(ctx context.Context, f plan.Family, list []plan.Namespace) (out [][]savedChain, err error) {
 	for _, n := range list {
 		var text []byte

@@ -13,12 +13,12 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// frame returns the probe as an Ethernet frame with the given destination and source MACs.
+// frame returns the probe (the test packet) as an Ethernet frame with the given destination and source MACs.
 func (p Packet) frame(to, from net.HardwareAddr) []byte {
 	addresses, payload := slices.Concat(p.Source.AsSlice(), p.Destination.AsSlice()), p.segment()
 
-	// The transport checksum also covers a pseudo-header with the addresses. IPv6's pseudo-header has wider fields, but
-	// the same sum.
+	// The transport checksum also covers a pseudo-header: the addresses, protocol and length. This is IPv4's layout.
+	// IPv6's pads the last two with more zeros, which do not change the sum.
 	pseudo := binary.BigEndian.AppendUint16(slices.Concat(addresses, []byte{0, byte(p.Protocol)}), uint16(len(payload)))
 	sum := checksum(append(pseudo, payload...))
 	switch p.Protocol {
@@ -40,15 +40,17 @@ func (p Packet) frame(to, from net.HardwareAddr) []byte {
 
 	ip := binary.BigEndian.AppendUint16([]byte{0x45, 0}, uint16(20+len(payload)))
 	ip = binary.BigEndian.AppendUint16(ip, uint16(rand.Uint32()))
-	ip = append(ip, 0x40, 0, hops, byte(p.Protocol), 0, 0) // don't fragment, and room for the checksum
+	// The "don't fragment" flag, the TTL, the protocol, and room for the checksum.
+	ip = append(ip, 0x40, 0, hops, byte(p.Protocol), 0, 0)
 	ip = append(ip, addresses...)
 	binary.BigEndian.PutUint16(ip[10:], checksum(ip))
 	return slices.Concat(to, from, binary.BigEndian.AppendUint16(nil, unix.ETH_P_IP), ip, payload)
 }
 
-// echoRequests maps ICMP and ICMPv6 to the message type of an echo request (ping).
+// echoRequestTypes maps the protocol numbers of ICMP and ICMPv6 to the message type of an echo request (ping).
 var echoRequests = map[int]byte{plan.ProtocolICMP: 8, plan.ProtocolICMPv6: 128}
 
+// isEcho reports whether a probe with this protocol is an echo request, which is so for ICMP and ICMPv6.
 func isEcho(protocol int) bool { return echoRequests[protocol] != 0 }
 
 // protocolTo returns the protocol to use for a destination. For an echo request, that is ICMP or ICMPv6, depending on
@@ -60,7 +62,8 @@ func protocolTo(destination netip.Addr, protocol int) int {
 	return protocol
 }
 
-// segment returns the IP payload, without its checksum: a TCP SYN, an empty UDP datagram, or an ICMP echo request.
+// transportPacket returns the IP payload, without its checksum: a TCP SYN, an empty UDP datagram, or an ICMP echo
+// request.
 func (p Packet) segment() []byte {
 	var s []byte
 	switch p.Protocol {

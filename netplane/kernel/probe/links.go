@@ -17,24 +17,26 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// linkFilter describes the packets that could be the probe. The kernel applies the filter, so other traffic is never
-// copied to this process.
+// linkFilter describes the packets on a link (a network device) that could be the probe, the test packet that is being
+// traced. The kernel applies the filter, so other traffic is never copied to this process.
 type linkFilter struct {
-	family                plan.Family
-	protocol, port        int
-	sources, destinations []netip.Addr // sources may be nil, for any
+	family                plan.Family  // IPv4 or IPv6
+	protocol, port        int          // the IP protocol number, and the destination port
+	sources, destinations []netip.Addr // the possible addresses; nil sources match any source
 }
 
 // frameLayout has the offsets of header fields in an Ethernet frame. It assumes no IPv4 options or IPv6 extension
 // headers, which a probe never has.
 type frameLayout struct {
-	protocol, source, destination, transport uint32
-	addressSize                              uint32
+	protocol, source, destination, transport uint32 // transport is where the TCP, UDP or ICMP header begins
+	addressSize                              uint32 // the length of an IP address, in bytes
 }
 
+// frameLayouts has the layout for each IP version.
 var layouts = [...]frameLayout{plan.IPv4: {23, 26, 30, 34, 4}, plan.IPv6: {20, 22, 38, 54, 16}}
 
-// Offsets of the Ethernet type and of IPv4 fields in a frame, and of the flags in a TCP header.
+// The byte offsets in a frame of the EtherType, IPv4's version and IPv4's fragment position, and the offset of the
+// flags within a TCP header.
 const atType, atVersion, atFragment, atTCPFlags = 12, 14, 20, 13
 
 // program compiles the filter to classic BPF, the bytecode with which the kernel filters a socket's packets.
@@ -66,7 +68,7 @@ func (f linkFilter) program() ([]bpf.RawInstruction, error) {
 	} else {
 		need(atType, 2, all, unix.ETH_P_IP)
 		need(atVersion, 1, all, 0x45)  // IPv4 without options
-		need(atFragment, 2, 0x1fff, 0) // not a later fragment
+		need(atFragment, 2, 0x1fff, 0) // unfragmented or the first fragment; the others have no transport header
 	}
 
 	need(at.protocol, 1, all, uint32(f.protocol))
@@ -98,7 +100,7 @@ func (f linkFilter) sightingOf(frame []byte) (s Sighting, ok bool) {
 	port := func(offset uint32) uint16 { return binary.BigEndian.Uint16(frame[at.transport+offset:]) }
 	from, to := port(0), port(2)
 	if isEcho(f.protocol) {
-		from, to = port(4), 0 // the echo's id
+		from, to = port(4), 0 // an echo request has no ports, so its ID serves as the source port
 	}
 
 	source, _ := netip.AddrFromSlice(frame[at.source:][:at.addressSize])
@@ -107,14 +109,14 @@ func (f linkFilter) sightingOf(frame []byte) (s Sighting, ok bool) {
 	return s, slices.Contains(f.destinations, destination) && (f.sources == nil || slices.Contains(f.sources, source))
 }
 
-// linkWatch captures packets on all links of a namespace, in order, as tcpdump does. It sees incoming packets before
-// the firewall, and outgoing packets after the link's queue.
+// linkWatch captures packets on all links of a namespace, in order, as tcpdump does. It sees an incoming packet before
+// the firewall does, and an outgoing packet only when the link really sends it.
 type linkWatch struct {
-	socket *os.File
-	reader sync.WaitGroup
+	socket *os.File       // the packet socket that captures the frames
+	reader sync.WaitGroup // the goroutine that reads the socket
 }
 
-// watchLinks calls see, from another goroutine, for each packet in a namespace that matches filter.
+// watchLinks calls onSighting, from another goroutine, for each packet in a namespace that matches filter.
 func watchLinks(namespace string, filter linkFilter, see func(Sighting)) (*linkWatch, error) {
 	program, err := filter.program()
 	if err != nil {
@@ -197,8 +199,8 @@ func packetSocket(filter []bpf.RawInstruction) (*os.File, error) {
 	return f, nil
 }
 
-// linkName returns the name of the link on which a packet was captured. It asks through the socket, which belongs to
-// the right namespace whichever namespace the thread is in.
+// linkName returns the name of the link on which the socket fd captured a packet; from is the address that Recvfrom
+// returned. It asks the kernel through that socket, because the calling thread may be in another namespace.
 func linkName(fd int, from unix.Sockaddr) string {
 	at, ok := from.(*unix.SockaddrLinklayer)
 	if !ok {

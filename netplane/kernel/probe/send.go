@@ -34,38 +34,39 @@ type Packet struct {
 }
 
 // Result is what the kernel did with a probe.
-type Result struct {
+type Result struct { // why the probe could not be sent; if set, the other fields are empty
 	Unsent     string         // why the probe could not be sent; if set, the other fields are empty
-	SourcePort int            // for ICMP, the echo request's ID
-	Passed     []string       // the VPCs whose firewalls let the probe pass
+	SourcePort int            // the source port that was used; for ICMP, the echo request's ID
+	Passed     []string       // the IDs of the VPCs whose firewalls let the probe pass
 	Reached    netip.AddrPort // the destination after NAT in the sender's VPC
 	Answered   bool           // a reply or a refusal came back
-	Moved      []Counter      // the counters that increased, in the order in which a packet passes their rules
+	Moved      []Counter      // the firewall counters that increased, in the order in which a packet passes their rules
 }
 
-// Counter identifies a rule, or a chain's policy, whose packet counter increased during the probe. Other traffic at the
-// same time also increases counters.
+// Counter identifies an iptables rule, or a chain's default verdict, whose packet counter increased during the probe.
+// Rule is in the notation of iptables-save. Other traffic at the same time also increases counters.
 type Counter struct{ VPC, Table, Rule string }
 
-// The names of the veth pair through which a probe is injected. bridgeEnd is a port of the subnet's bridge, and
-// guestEnd stands in for the guest. Deleting bridgeEnd also deletes guestEnd.
+// The names of the two ends of the veth pair (a virtual cable) through which a probe is injected. bridgeEnd is attached
+// to the subnet's bridge, and guestEnd stands in for the guest. Deleting bridgeEnd also deletes guestEnd.
 const (
 	bridgeEnd = "probe"
 	guestEnd  = "probe-guest"
 )
 
-// How long to wait for the veth pair to come up, for the firewall to pass the probe, and for a reply.
+// How long Send waits at each stage.
 const (
-	waitUp      = 5 * time.Second
-	waitVerdict = time.Second
-	waitAnswer  = time.Second
+	waitUp      = 5 * time.Second // for the veth pair to come up
+	waitVerdict = time.Second     // for the firewall to pass the probe
+	waitAnswer  = time.Second     // for a reply, after the firewall has passed the probe
 )
 
 // maxPortAttempts is how many source ports are tried to find an unused port.
 const maxPortAttempts = 256
 
-// portFlags are the bridge port settings of the probe's veth. Unlike a tap, the port is not locked, so it can send from
-// the guest's MAC. It does not learn that MAC, so frames for the guest still go to the guest's tap.
+// bridgeEndFlags are the bridge's settings for bridgeEnd. Unlike a guest's own device (its tap), bridgeEnd may send
+// from any MAC, and so from the guest's. The bridge does not learn MACs from it, so frames for the guest still go to
+// the tap.
 var portFlags = []nlmsg.PortFlag{
 	{Attr: nl.IFLA_BRPORT_LOCKED, On: 0},
 	{Attr: nl.IFLA_BRPORT_LEARNING, On: 0},
@@ -75,18 +76,19 @@ var portFlags = []nlmsg.PortFlag{
 	{Attr: nl.IFLA_BRPORT_GUARD, On: 1},
 }
 
-// ErrNoInterface means that a probe is from or to an interface that the VPC's plan does not have.
+// ErrNoInterface means that a probe's sending or receiving interface is not configured in the VPC on this host.
 var ErrNoInterface = errors.New("the interface is not in any applied network plan")
 
-// Do runs change, which makes one change to the kernel. It lets the caller of Send log the description what.
+// StepRunner is a function that calls change, which makes one change to the kernel. Send makes its changes through a
+// StepRunner, so that its caller can log the description what.
 type Do func(what string, change func() error) error
 
 // Send sends one packet as the interface's guest would, and reports what the firewall did with it. The packet enters
-// through a temporary port on the guest's bridge, so checks that apply only to taps, such as the source address check,
-// are not tested.
+// the guest's bridge through a temporary device, so checks that apply only to the guest's own device, such as that of
+// the source address, are not tested.
 //
-// n is the plan of the interface's VPC, and others are the plans of the VPCs in p.Others that exist on this host. These
-// plans must not change during the call.
+// n is the plan (the applied configuration) of the interface's VPC, and others are the plans of the VPCs in p.Others
+// that exist on this host. These plans must not change during the call.
 func Send(ctx context.Context, p Packet, n plan.Namespace, others []plan.Namespace, do Do) (out Result, err error) {
 	from, ok := interfaceOf(n, p.ENI)
 	if !ok {
@@ -123,6 +125,7 @@ func Send(ctx context.Context, p Packet, n plan.Namespace, others []plan.Namespa
 	return out, err
 }
 
+// interfaceOf returns the VPC's network interface with the given ID.
 func interfaceOf(n plan.Namespace, id string) (plan.Interface, bool) {
 	at := slices.IndexFunc(n.VPC.Interfaces, func(i plan.Interface) bool { return i.ID == id })
 	if at < 0 {
@@ -131,10 +134,11 @@ func interfaceOf(n plan.Namespace, id string) (plan.Interface, bool) {
 	return n.VPC.Interfaces[at], true
 }
 
-// nextHop returns the destination MAC that a guest would use: the MAC of the neighbour with that address, or else the
-// router's MAC. It returns nil for an unused address in the guest's subnet, for which ARP would get no answer.
+// nextHop returns the destination MAC that the interface from would use for the address to: the MAC of that address if
+// it is in the same subnet, or else the router's MAC. It returns nil for an unused address in the subnet, for which ARP
+// would get no answer.
 func nextHop(n plan.Namespace, from plan.Interface, to netip.Addr) net.HardwareAddr {
-	if to.Is6() { // always routed
+	if to.Is6() { // IPv6 packets always go through the router, even within a subnet
 		return plan.RouterMAC(n.VPCID)
 	}
 
@@ -153,8 +157,8 @@ func nextHop(n plan.Namespace, from plan.Interface, to netip.Addr) net.HardwareA
 	return n.Links[slices.IndexFunc(n.Links, func(l plan.Link) bool { return l.Name == bridge })].MAC
 }
 
-// send creates the temporary port, sends the packet, waits for the outcome, and removes the port. It runs in the VPC's
-// namespace.
+// injectAndWait creates the probe's veth pair, sends the packet to the MAC to, records the outcome in out, and removes
+// the pair. watched lists the VPCs in which to look for the packet. It runs in the sender's VPC namespace.
 func send(ctx context.Context, p Packet, n plan.Namespace, from plan.Interface, to net.HardwareAddr, watched []plan.Namespace, do Do, out *Result) (err error) {
 	port, err := freePort(p)
 	if err != nil {
@@ -162,7 +166,7 @@ func send(ctx context.Context, p Packet, n plan.Namespace, from plan.Interface, 
 	}
 	p.SourcePort, out.SourcePort = port, port
 
-	if err := removeLinks(); err != nil { // a killed agent may have left them behind
+	if err := removeLinks(); err != nil { // a killed agent may have left the veth pair behind
 		return err
 	}
 	defer func() { err = errors.Join(err, removeLinks()) }()
@@ -193,7 +197,8 @@ func send(ctx context.Context, p Packet, n plan.Namespace, from plan.Interface, 
 	return awaitOutcome(ctx, sights, n.VPCID, len(watched), out)
 }
 
-// freePort returns a source port that no tracked connection to the same destination uses.
+// freePort returns a source port, starting at p.SourcePort, with which the probe would not match a connection that the
+// kernel already tracks.
 func freePort(p Packet) (int, error) {
 	list, err := conntrack.List()
 	if err != nil {
@@ -229,8 +234,8 @@ func removeLinks() error {
 	return netlink.LinkDel(link)
 }
 
-// createLinks creates the probe's veth pair, attaches one end to the bridge, and waits until both ends are up. It
-// returns the index of the other end.
+// createLinks creates the probe's veth pair, attaches bridgeEnd to the bridge, and waits until both ends are up. It
+// returns the device index of guestEnd.
 func createLinks(ctx context.Context, bridgeName, namespace string, do Do) (far int, err error) {
 	bridge, err := netlink.LinkByName(bridgeName)
 	if err != nil {
@@ -259,7 +264,8 @@ func createLinks(ctx context.Context, bridgeName, namespace string, do Do) (far 
 		if err := netlink.LinkSetMaster(near, bridge); err != nil {
 			return err
 		}
-		// Set the flags while the port is still down. Otherwise it could learn the guest's MAC.
+		// Set the flags while the device is still down. Otherwise the bridge could learn that the guest's MAC is behind
+		// it.
 		if err := nlmsg.SetPortFlags(near.Attrs().Index, portFlags); err != nil {
 			return err
 		}

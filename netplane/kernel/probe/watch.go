@@ -13,33 +13,33 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// Watch describes the probe to watch for. The sender may be this host or another host.
+// Watch describes the probe (a test packet) to watch for. The sender may be this host or another host.
 type Watch struct {
 	VPC          string       // the ID of the destination VPC
 	ENI          string       // the ID of the receiving interface, which belongs to a guest or a NAT gateway
 	Sources      []netip.Addr // the possible source addresses; nil means any
-	Destinations []netip.Addr // the destination on arrival, and after NAT if that differs
-	Protocol     int
-	Port         int // the destination port
+	Destinations []netip.Addr // the destination address on arrival, and also the address after NAT if that differs
+	Protocol     int          // the IP protocol number
+	Port         int          // the destination port
 }
 
 // WatchResult is what happened to a probe on this host.
 type WatchResult struct {
-	Arrived    string         // the link on which the probe arrived, or "" if it did not arrive
+	Arrived    string         // the name of the device on which the probe arrived, or "" if it did not arrive
 	Passed     bool           // the VPC's firewall let the probe pass to the interface
-	Delivered  bool           // the probe was sent out of the interface's bridge port
+	Delivered  bool           // the probe was handed to the guest or NAT gateway that has the interface
 	Translated netip.AddrPort // only for a NAT gateway: the source after translation
-	Left       string         // only for a NAT gateway: the link through which the translated probe left
-	Seen       []Sighting     // in chronological order
-	// Moved lists the counters that increased, in the order in which a packet passes their rules. For rules in a NAT
-	// gateway's namespace, Counter.VPC is the ID of the gateway's interface.
+	Left       string         // only for a NAT gateway: the name of the device through which the translated probe left
+	Seen       []Sighting     // every observation of the probe, in chronological order
+	// Increased lists the firewall counters that increased, in the order in which a packet passes their rules. For
+	// rules in a NAT gateway's namespace, Counter.VPC is the ID of the gateway's interface.
 	Moved []Counter
 }
 
-// Sighting is one observation of the probe on a link in the VPC's namespace.
+// Sighting is one observation of the probe on a network device in the VPC's namespace.
 type Sighting struct {
-	Link        string
-	Out         bool // the link sent the packet instead of receiving it
+	Link        string // the device's name
+	Out         bool   // the device sent the packet instead of receiving it
 	Source      netip.AddrPort
 	Destination netip.AddrPort
 }
@@ -50,27 +50,27 @@ const watchGrace = 500 * time.Millisecond
 // maxObservations limits the recorded events and frames, because unrelated traffic can look like the probe.
 const maxObservations = 512
 
-// Watching is an active watch for a probe. Call End or Close to stop it.
+// ActiveWatch is a running watch for a probe. Call End or Close to stop it.
 type Watching struct {
-	tap          string // the name of the receiving interface's tap
-	target       Watch
-	vpc          plan.Namespace
+	tap          string           // the name of the device that delivers frames to the receiving interface
+	target       Watch            // the probe to look for
+	vpc          plan.Namespace   // the configuration of the destination VPC
 	natNamespace watchedNamespace // the NAT gateway's namespace; zero if the interface is not a NAT gateway
 	natAddresses []netip.Addr     // the NAT gateway's addresses
 	counted      []plan.Namespace // the namespaces whose rule counters are read: the VPC's and the NAT gateway's
-	before       [][]savedChain   // their counters at the start
-	tracked      *conntrackWatch
-	links        *linkWatch
+	before       [][]savedChain   // the counters of those namespaces when the watch started
+	tracked      *conntrackWatch  // reports new connections from the kernel's connection tracker (conntrack)
+	links        *linkWatch       // captures frames on the VPC's devices
 	closed       sync.Once
 
 	mu      sync.Mutex
-	events  []conntrackEvent
-	frames  []Sighting
-	updated chan struct{} // signals that events or frames has grown
+	events  []conntrackEvent // the connections so far that could be the probe
+	frames  []Sighting       // the captured frames so far that could be the probe
+	updated chan struct{}    // signals that events or frames has grown
 }
 
-// Start starts watching for a probe in the VPC whose applied plan is n. A probe that is sent after Start returns cannot
-// be missed. prefix is the plan's Host.Prefix.
+// Start starts watching for a probe in the VPC that is configured as n. A probe that is sent after Start returns cannot
+// be missed. prefix begins the names of this installation's devices and namespaces.
 func Start(ctx context.Context, of Watch, n plan.Namespace, prefix string) (*Watching, error) {
 	i, ok := interfaceOf(n, of.ENI)
 	if !ok {
@@ -84,7 +84,8 @@ func Start(ctx context.Context, of Watch, n plan.Namespace, prefix string) (*Wat
 	w := &Watching{tap: plan.TapName(prefix, of.ENI), target: of, vpc: n, counted: []plan.Namespace{n}, updated: make(chan struct{}, 1)}
 	places, from := watchedNamespaces([]plan.Namespace{n}), of.Sources
 
-	// A NAT gateway sends the probe on from its own address, so also watch its namespace and its addresses.
+	// A NAT gateway forwards the probe with its own address as the source, so also watch its namespace and its
+	// addresses.
 	if i.NAT {
 		w.natNamespace = watchedNamespace{namespace: plan.ServiceNamespaceName(prefix, i.ID)}
 		w.natAddresses = []netip.Addr{i.PrivateIP}
@@ -137,12 +138,14 @@ func (w *Watching) recordEvent(s conntrackEvent) {
 func (w *Watching) recordFrame(s Sighting) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if len(w.frames) < maxObservations && s.Link != guestEnd { // on guestEnd, the probe is only being injected
+	// GuestEnd is the temporary device that injects the probe, not part of its path.
+	if len(w.frames) < maxObservations && s.Link != guestEnd {
 		w.frames = append(w.frames, s)
 	}
 	w.notify()
 }
 
+// notify wakes End, if it is waiting. It never blocks.
 func (w *Watching) notify() {
 	select {
 	case w.updated <- struct{}{}:
@@ -190,14 +193,15 @@ func (w *Watching) End(ctx context.Context, port int) (WatchResult, error) {
 	return out, deleteEntries(of)
 }
 
-// result returns what has been observed so far of the probe with the given source port, and its conntrack events. over
-// is true if the probe has completed its path, so waiting longer would add nothing.
+// result returns what has been observed so far of the probe with the given source port, and its conntrack events.
+// finished is true if the probe has completed its path, so waiting longer would add nothing.
 func (w *Watching) result(port int) (out WatchResult, of []conntrackEvent, over bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 
 	for _, s := range w.events {
-		switch again := slices.Contains(w.natAddresses, s.tuple.src.Addr()); { // true for the packet that the NAT gateway sent on
+		// True for the packet that the NAT gateway forwarded.
+		switch again := slices.Contains(w.natAddresses, s.tuple.src.Addr()); {
 		case again && s.tuple.src == out.Translated:
 		case again || int(s.tuple.src.Port()) != port:
 			continue

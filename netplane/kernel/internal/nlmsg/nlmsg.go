@@ -29,8 +29,8 @@ func Retry[T any](dump func() (T, error)) (T, error) {
 	return dump()
 }
 
-// NetfilterSocket opens a netfilter netlink socket in the calling thread's namespace. groups is a bit mask of the event
-// groups to subscribe to.
+// NetfilterSocket opens a netlink socket to netfilter, the kernel's firewall and connection tracker, in the calling
+// thread's network namespace. groups is a bit mask of the event groups to subscribe to.
 func NetfilterSocket(groups uint32) (*os.File, error) {
 	fd, err := unix.Socket(unix.AF_NETLINK, unix.SOCK_RAW|unix.SOCK_CLOEXEC|unix.SOCK_NONBLOCK, unix.NETLINK_NETFILTER)
 	if err != nil {
@@ -59,7 +59,8 @@ func EachMessage(b []byte, fn func(kind uint16, body []byte)) {
 	}
 }
 
-// Attributes yields the type and value of each netlink attribute. It stops at the first malformed attribute.
+// Attributes yields the type and value of each attribute in all. Attributes are the type-length-value fields of a
+// netlink message. It stops at the first malformed attribute.
 func Attributes(all []byte) iter.Seq2[int, []byte] {
 	return func(yield func(int, []byte) bool) {
 		for b := all; len(b) >= unix.SizeofNlAttr; {
@@ -72,7 +73,8 @@ func Attributes(all []byte) iter.Seq2[int, []byte] {
 	}
 }
 
-// Find returns the value of the attribute at a path of nested types, or nil.
+// Find returns the value of a nested attribute in b, or nil. path has the attribute's type at each level, outermost
+// first.
 func Find(b []byte, path ...int) []byte {
 	if len(path) == 0 {
 		return b
@@ -88,13 +90,13 @@ func Find(b []byte, path ...int) []byte {
 // Interrupt aborts a blocked read on the socket, and makes all later reads fail.
 func Interrupt(socket *os.File) { _ = socket.SetReadDeadline(time.Unix(1, 0)) }
 
-// PortFlag is one setting of a bridge's port.
+// PortFlag is one on/off setting of a bridge port, which is a network device attached to a virtual switch.
 type PortFlag struct {
 	Attr int  // the netlink attribute, one of IFLA_BRPORT_*
 	On   byte // 1 for on, 0 for off
 }
 
-// SetPortFlags sets all flags of a bridge's port in one message.
+// SetPortFlags sets the given flags, in one message, on the bridge port whose device index is index.
 func SetPortFlags(index int, flags []PortFlag) error {
 	req := nl.NewNetlinkRequest(unix.RTM_SETLINK, unix.NLM_F_ACK)
 	msg := nl.NewIfInfomsg(unix.AF_BRIDGE)
