@@ -16,17 +16,18 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// hostIPv6File returns the path of the file that lists the IPv6 proxy entries that Mica may have added. The kernel does
-// not record who added an entry.
+// hostIPv6File returns the path of the file that lists the IPv6 proxy entries that Mica may have added. Such an entry
+// makes the host answer neighbour solicitations (IPv6's ARP requests) for a guest's address. The file is needed because
+// the kernel does not record who added an entry.
 //
-// The file is created before Mica first changes the host's IPv6 settings, and deleted after its rules and proxy entries
-// are gone. Without the file, there is nothing to clean up.
+// The file is created before Mica first changes the host's IPv6 settings, and deleted after Mica's firewall rules and
+// proxy entries are gone. Without the file, there is nothing to clean up.
 func (k *Kernel) hostIPv6File() string {
 	return filepath.Join(k.cfg.StateDir, "ipv6-"+k.cfg.Prefix+".json")
 }
 
-// applyHostIPv6 applies the host's side of IPv6, except routes and neighbours. IPv6 is enabled on a link to a VPC only
-// while the host's firewall rules for that link exist.
+// applyHostIPv6 makes the IPv6 firewall rules, sysctls and proxy entries of the host's own namespace match the plan.
+// IPv6 is enabled on a link to a VPC only while the firewall rules for that link exist, so no packet passes unfiltered.
 func (k *Kernel) applyHostIPv6(ctx context.Context, r plan.HostNamespace) error {
 	var ours, want []ndpProxy
 	text, err := os.ReadFile(k.hostIPv6File())
@@ -45,7 +46,7 @@ func (k *Kernel) applyHostIPv6(ctx context.Context, r plan.HostNamespace) error 
 	for _, a := range r.IPv6.Proxies {
 		want = append(want, ndpProxy{r.IPv6.ProxyLink, a})
 	}
-	// Record the new entries before adding them, so that a crash cannot leave an entry that nobody owns.
+	// Record the new entries before adding them, so that a crash cannot leave an entry that Mica would never delete.
 	if changed := !slices.Equal(ours, want); changed || !used {
 		if err := k.saveProxies(slices.Concat(ours, want)); err != nil {
 			return err
@@ -87,8 +88,8 @@ func (k *Kernel) saveProxies(list []ndpProxy) error {
 	return k.writeState(k.hostIPv6File(), text)
 }
 
-// disableGateways6 disables IPv6 on the host's links to VPCs that should not have it, including links that are about to
-// be deleted.
+// disableVPCLinks6 disables IPv6 on each of the host's links to VPCs that r.IPv6.Links does not list. That includes
+// links that are about to be deleted.
 func (k *Kernel) disableGateways6(r plan.HostNamespace) error {
 	links, err := nlmsg.Retry(netlink.LinkList)
 	if err != nil {
@@ -103,7 +104,7 @@ func (k *Kernel) disableGateways6(r plan.HostNamespace) error {
 	return k.applySysctls(off, "")
 }
 
-// enableGateways6 enables IPv6 forwarding on the host, and IPv6 on the planned links to VPCs.
+// enableVPCLinks6 enables IPv6 forwarding on the host, and IPv6 on the planned links to VPCs.
 func (k *Kernel) enableGateways6(x plan.HostIPv6) error {
 	if len(x.Links) == 0 {
 		return nil
@@ -119,12 +120,12 @@ func (k *Kernel) enableGateways6(x plan.HostIPv6) error {
 	return nil
 }
 
-// applyHostFilters6 does for ip6tables what applyHostFilters does for iptables. Chains and jumps change in one
-// transaction.
+// applyHostFilters6 writes Mica's chains in the host's ip6tables, and the rules that jump to them from the built-in
+// chains, in one transaction. It leaves the rules of other software unchanged.
 func (k *Kernel) applyHostFilters6(ctx context.Context, r plan.HostNamespace) error {
 	const program, table = "ip6tables", "filter"
 	r.Tables, r.Jumps = r.IPv6.Tables, r.IPv6.Jumps
-	s := k.tableCache("/" + program) // a separate cache entry; no namespace has this name
+	s := k.tableCache("/" + program) // the slash keeps this cache key apart from the names of namespaces
 	if k.cacheIsCurrent(s) && sameTables(s.ip, r.Tables) {
 		return nil
 	}
@@ -166,7 +167,8 @@ func (k *Kernel) applyHostFilters6(ctx context.Context, r plan.HostNamespace) er
 		return err
 	})
 	if err == nil {
-		// The cache stays invalid, so the next Apply notices if another program has displaced a jump.
+		// The cache stays invalid, so the next Apply reads the rules again. It then notices if another program has put
+		// a rule before one of Mica's jumps.
 		_, err = k.verify(ctx, s, "", r.Tables, nil)
 	}
 	return err

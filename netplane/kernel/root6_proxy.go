@@ -12,14 +12,15 @@ import (
 	"github.com/micacloud/mica/netplane/kernel/internal/nlmsg"
 )
 
-// ndpProxy is an IPv6 address for which the host answers neighbour solicitations on a device. It is the IPv6 equivalent
-// of a proxy ARP entry.
+// ndpProxy is a proxy entry of the kernel. It makes the host answer neighbour solicitations (IPv6's ARP requests) for a
+// guest's address, so that the LAN sends the guest's packets to the host.
 type ndpProxy struct {
-	Link string
+	Link string // the name of the device on which the host answers
 	IP   netip.Addr
 }
 
-// applyProxies adds the entries in want, and deletes the other entries in ours. Entries that Mica did not add are kept.
+// applyProxies adds the proxy entries in want. ours lists the entries that Mica added earlier; those that want lacks
+// are deleted. Entries of other programs are kept.
 func (k *Kernel) applyProxies(ours, want []ndpProxy) error {
 	if len(ours)+len(want) == 0 {
 		return nil
@@ -30,8 +31,8 @@ func (k *Kernel) applyProxies(ours, want []ndpProxy) error {
 		return fmt.Errorf("list the IPv6 proxy entries: %w", err)
 	}
 
-	type place struct {
-		device int
+	type place struct { // identifies a proxy entry
+		device int // the device's index
 		ip     netip.Addr
 	}
 	have := map[place]bool{}
@@ -46,7 +47,7 @@ func (k *Kernel) applyProxies(ours, want []ndpProxy) error {
 	}
 	for _, p := range slices.Concat(want, ours) {
 		link, err := links.get(p.Link)
-		// The entries were deleted with the device, and the next plan will name another uplink.
+		// If the device is gone, so are its entries. The next plan will name another device.
 		if errors.As(err, &netlink.LinkNotFoundError{}) {
 			continue
 		} else if err != nil {
@@ -82,8 +83,9 @@ func (k *Kernel) setProxy(link *netlink.LinkAttrs, ip netip.Addr, answer bool) e
 	})
 }
 
-// advertise tells the other machines on a link that an IPv6 address has moved to this host. The kernel's own proxy
-// answers lack the override flag, so a router would keep sending to a migrated guest's old host.
+// advertise tells the other machines on a link that an IPv6 address has moved to this host. It sets the override flag,
+// which makes them replace the MAC that they have cached. The kernel's own proxy answers lack that flag, so a router
+// would keep sending to a migrated guest's old host.
 func advertise(link *netlink.LinkAttrs, ip netip.Addr) error {
 	if len(link.HardwareAddr) != 6 {
 		return nil // not an Ethernet link, so it has no neighbour discovery
@@ -101,7 +103,9 @@ func advertise(link *netlink.LinkAttrs, ip netip.Addr) error {
 		return fmt.Errorf("configure the ICMPv6 socket: %w", err)
 	}
 
-	const neighbourAdvertisement, override, targetAddressOption = 136, 0x20, 2 // RFC 4861; the kernel adds the checksum
+	// The message's ICMPv6 type, its flag, and the type of the option that carries the MAC (RFC 4861). The kernel adds
+	// the checksum.
+	const neighbourAdvertisement, override, targetAddressOption = 136, 0x20, 2
 	message := slices.Concat([]byte{neighbourAdvertisement, 0, 0, 0, override, 0, 0, 0}, ip.AsSlice(), []byte{targetAddressOption, 1}, link.HardwareAddr)
 	return unix.Sendto(fd, message, 0, &unix.SockaddrInet6{Addr: netip.IPv6LinkLocalAllNodes().As16(), ZoneId: uint32(link.Index)})
 }

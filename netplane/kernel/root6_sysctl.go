@@ -9,22 +9,23 @@ import (
 )
 
 const (
-	conf6       = "net/ipv6/conf/"
-	forwarding6 = conf6 + "all/forwarding"
+	conf6       = "net/ipv6/conf/"         // the directory of the IPv6 sysctls, with a subdirectory for each device
+	forwarding6 = conf6 + "all/forwarding" // the sysctl that enables IPv6 forwarding on all devices
 )
 
 // readSysctl returns a sysctl's value in the calling thread's namespace, or "" if it cannot be read.
 func readSysctl(path string) string {
-	b, _ := os.ReadFile(sysctlDir + path) // the sysctl's device can disappear at any time
+	b, _ := os.ReadFile(sysctlDir + path) // the file disappears when its network device is deleted, which can happen at any time
 	return strings.TrimSpace(string(b))
 }
 
 // forwardIPv6 enables IPv6 forwarding on the host, without losing a default route that the host learned from router
-// advertisements.
+// advertisements. If proxyLink names a device, the host also answers for its guests' addresses there.
 //
-// When forwarding is enabled, even on one device, the kernel deletes such routes from every device whose accept_ra is
-// not 2. A forwarding device also ignores further advertisements unless its accept_ra is 2. Devices that
-// systemd-networkd, NetworkManager or dhcpcd configure have accept_ra 0, and the kernel does not touch their routes.
+// A device's sysctl accept_ra says whether it accepts router advertisements: 0 never, 1 only while it does not forward,
+// 2 always. When forwarding is enabled, even on one device, the kernel deletes the learned routes of every device that
+// has 1. Those devices must therefore get 2 first. Devices that systemd-networkd, NetworkManager or dhcpcd configure
+// have 0, and the kernel does not touch their routes.
 func (k *Kernel) forwardIPv6(proxyLink string) error {
 	want := append([]plan.Sysctl{{Path: forwarding6, Value: "1"}}, proxySysctls6(proxyLink)...)
 	switching := slices.ContainsFunc(want, func(s plan.Sysctl) bool {
@@ -37,15 +38,15 @@ func (k *Kernel) forwardIPv6(proxyLink string) error {
 	return k.applyHostSysctls(append(listeners, want...))
 }
 
-// proxySysctls6 returns the sysctls that make the host answer neighbour solicitations for its proxy entries on a
-// device. It returns nil if link is empty.
+// proxySysctls6 returns the sysctls that let the host answer neighbour solicitations (IPv6's ARP requests) on behalf of
+// its guests, on the device link. It returns nil if link is empty.
 func proxySysctls6(link string) []plan.Sysctl {
 	if link == "" {
 		return nil
 	}
 	return []plan.Sysctl{
-		// Only a forwarding device answers as a proxy, and a network manager may reset this on a device that it
-		// configures.
+		// Only a forwarding device answers as a proxy. Forwarding is set for the device itself, because a network
+		// manager may have reset it there.
 		{Path: conf6 + link + "/forwarding", Value: "1", Optional: true},
 		// The kernel answers a router's unicast solicitations only if proxy_ndp is set for "all".
 		{Path: conf6 + "all/proxy_ndp", Value: "1"},
@@ -54,10 +55,10 @@ func proxySysctls6(link string) []plan.Sysctl {
 	}
 }
 
-// acceptRASysctls returns accept_ra = 2 for each device that must keep accepting router advertisements. If forwarding
-// is about to be enabled (switching), that is every device that accepts them now. It is also every device that Mica
-// changed earlier and another program has reset. A device on which the owner has enabled forwarding already ignores
-// advertisements, and is not changed.
+// acceptRASysctls returns accept_ra = 2 for each device that must accept router advertisements although it forwards.
+// These are the devices whose accept_ra Mica raised earlier and another program has reset to 1. If switching is true,
+// forwarding is about to be enabled, and all devices that accept advertisements now are included too. A device on which
+// the administrator has enabled forwarding already ignores advertisements, and is not changed.
 func (k *Kernel) acceptRASysctls(switching bool) (out []plan.Sysctl, err error) {
 	changed, err := k.readOriginalSysctls()
 	if err != nil {
@@ -100,6 +101,7 @@ func gatewaySysctls6(link string) []plan.Sysctl {
 	return out
 }
 
+// disableIPv6Sysctl returns the sysctl that turns IPv6 off on a device.
 func disableIPv6(link string) plan.Sysctl {
 	return plan.Sysctl{Path: conf6 + link + "/disable_ipv6", Value: "1", Optional: true}
 }

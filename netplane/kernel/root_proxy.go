@@ -15,18 +15,19 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// poolsFile returns the path of the file that lists the public address pools in which Mica may have added proxy ARP
-// entries. The kernel does not record who added an entry. A pool belongs to one installation, so all entries in these
-// pools are Mica's. Unlike a list of addresses, the file does not change with each launch.
+// poolsFile returns the path of the file that lists the pools (ranges of public addresses) in which Mica may have added
+// proxy ARP entries. Such an entry makes the host answer ARP requests for a guest's address. The kernel does not record
+// who added an entry, but only one Mica installation uses a pool, so all entries in these pools are Mica's. Unlike a
+// list of addresses, the file does not change with each instance that is launched.
 func (k *Kernel) poolsFile() string {
 	return filepath.Join(k.cfg.StateDir, "proxy-arp-"+k.cfg.Prefix+".json")
 }
 
 // applyProxyARP makes the host answer ARP requests on the LAN for its guests' public addresses, and for no other
-// address. The LAN then sends their packets to this host, which routes them to the VPCs.
+// address. The LAN then sends the packets for those addresses to this host, which routes them to the VPCs.
 //
 // The kernel deletes a device's proxy entries when the device loses its carrier or its last address. The next Apply
-// adds them again.
+// adds the entries again.
 func (k *Kernel) applyProxyARP(r plan.HostNamespace) error {
 	pools, err := k.readPools()
 	if err != nil {
@@ -41,7 +42,7 @@ func (k *Kernel) applyProxyARP(r plan.HostNamespace) error {
 		return nil
 	}
 
-	// Record a pool before its first entry, so that a crash cannot leave an entry that nobody owns.
+	// Record a pool before adding its first entry, so that a crash cannot leave an entry that Mica would never delete.
 	if r.ProxyLink != "" && !slices.Contains(pools, r.ProxyPool) {
 		pools = append(pools, r.ProxyPool)
 		if err := k.writePools(pools); err != nil {
@@ -59,7 +60,8 @@ func (k *Kernel) applyProxyARP(r plan.HostNamespace) error {
 	return k.writePools(current)
 }
 
-// setProxyEntries adds the entries that the plan wants, and deletes all others in the pools, on any device.
+// setProxyEntries adds the proxy ARP entries that the plan wants. It deletes every other entry whose address is in one
+// of the pools, on any device.
 func (k *Kernel) setProxyEntries(r plan.HostNamespace, pools []netip.Prefix) error {
 	device, wanted, err := proxiedAddresses(r)
 	if err != nil {
@@ -100,6 +102,7 @@ func (k *Kernel) setProxyEntries(r plan.HostNamespace, pools []netip.Prefix) err
 	return nil
 }
 
+// proxyEntry returns netlink's form of the proxy ARP entry for ip on the device with that index.
 func proxyEntry(device int, ip netip.Addr) *netlink.Neigh {
 	return &netlink.Neigh{LinkIndex: device, Family: netlink.FAMILY_V4, Flags: netlink.NTF_PROXY, IP: ip.AsSlice()}
 }
@@ -116,7 +119,8 @@ func proxiedAddresses(r plan.HostNamespace) (device int, addresses map[netip.Add
 		return 0, nil, fmt.Errorf("find the link %s: %w", r.ProxyLink, err)
 	}
 
-	// A VPC whose plan is invalid stays as it is, so only the kernel knows its addresses.
+	// KeepLinks lead to VPCs that are left unchanged because their configuration is invalid. The plan has no routes for
+	// them, so read their public addresses from the kernel's routes.
 	for _, name := range r.KeepLinks {
 		kept, err := routesThrough(name)
 		if err != nil {
@@ -150,6 +154,7 @@ func routesThrough(name string) (routes []plan.Route, err error) {
 	return routes, err
 }
 
+// readPools returns the address ranges in poolsFile, or none if the file does not exist.
 func (k *Kernel) readPools() (pools []netip.Prefix, err error) {
 	text, err := os.ReadFile(k.poolsFile())
 	if errors.Is(err, os.ErrNotExist) {
@@ -162,6 +167,7 @@ func (k *Kernel) readPools() (pools []netip.Prefix, err error) {
 	return pools, err
 }
 
+// writePools stores the address ranges in poolsFile, or deletes the file if there are none.
 func (k *Kernel) writePools(pools []netip.Prefix) error {
 	if len(pools) == 0 {
 		return os.Remove(k.poolsFile())
@@ -174,8 +180,8 @@ func (k *Kernel) writePools(pools []netip.Prefix) error {
 	return k.writeState(k.poolsFile(), text)
 }
 
-// amendHostRoutes applies the changes to the host's routes to public addresses, and to the proxy ARP entries for those
-// addresses.
+// amendHostRoutes updates the host's routes to public addresses, and the proxy ARP entries for those addresses. It
+// writes the differences between the old plan (was) and the new plan (is).
 func (k *Kernel) amendHostRoutes(was, is plan.HostNamespace) error {
 	if err := k.amendRoutes(was.Routes, is.Routes, ""); err != nil {
 		return err

@@ -13,13 +13,14 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// policyPriority is the priority of Mica's routing rules ("ip rule"). They come after the local table (0) and before
-// the main table (32766).
+// policyPriority is the priority of Mica's routing rules ("ip rule"), which choose the routing table for a packet. The
+// kernel tries lower numbers first, so these rules come after its own rule for local addresses (0) and before its rule
+// for the main table (32766).
 const policyPriority = 1000
 
-// applyRouting makes the routes and routing rules of the calling thread's namespace match the plan. It adds new routes
-// before it deletes old ones, so a packet never falls through to a less specific route. A route whose link does not
-// exist yet is written as a blackhole, which drops packets.
+// applyRouting makes the routes and routing rules of the calling thread's namespace match the plan. links has the
+// namespace's devices, by name. It adds new routes before it deletes old ones, so a packet never falls through to a
+// less specific route. A route whose device does not exist yet is written as a blackhole, which drops packets.
 func (k *Kernel) applyRouting(n plan.Namespace, links map[string]netlink.Link) error {
 	names := map[int]string{}
 	for name, l := range links {
@@ -33,7 +34,7 @@ func (k *Kernel) applyRouting(n plan.Namespace, links map[string]netlink.Link) e
 		return fmt.Errorf("list the routes: %w", err)
 	}
 
-	type place struct {
+	type place struct { // identifies a route, whatever its next hop
 		to    netip.Prefix
 		table int
 	}
@@ -72,20 +73,22 @@ func (k *Kernel) applyRouting(n plan.Namespace, links map[string]netlink.Link) e
 	return k.applyRoutingRules(n)
 }
 
+// setRoute adds or replaces a route. as is netlink's form of r; r and namespace only describe the change in messages.
 func (k *Kernel) setRoute(r plan.Route, as *netlink.Route, namespace string) error {
 	return k.runStep("add route "+r.String()+in(namespace), func() error { return netlink.RouteReplace(as) })
 }
 
-// isManagedRoute reports whether Mica manages a route according to the plan's routes. That excludes the routes that the
-// kernel adds for its addresses, and the routes of PrivateLink links.
+// isManagedRoute reports whether applyRouting is responsible for a route, and may delete it. That excludes the routes
+// that the kernel adds for a device's addresses, and the routes that applyServiceLinks adds for AWS PrivateLink.
 func isManagedRoute(r netlink.Route) bool {
 	return isIP(r.Family) && r.Protocol != unix.RTPROT_KERNEL && r.Protocol != linkProtocol && r.Table != unix.RT_TABLE_LOCAL
 }
 
+// isIP reports whether an address family is IPv4 or IPv6.
 func isIP(family int) bool { return family == unix.AF_INET || family == unix.AF_INET6 }
 
-// kernelRoute converts a planned route to netlink's form. link may be nil for a blackhole route, and for a throw route,
-// which continues the lookup with the next routing rule.
+// kernelRoute converts a planned route to netlink's form. link is the route's device. It may be nil for the two kinds
+// of route that have none: a blackhole, and a throw route, which makes the kernel go on to the next routing table.
 func kernelRoute(r plan.Route, link netlink.Link) *netlink.Route {
 	out := &netlink.Route{Dst: ipnet(r.To), Table: r.Table, Realm: r.Realm}
 	if r.Table == 0 {

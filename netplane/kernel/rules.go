@@ -12,15 +12,15 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// lockWait is how many seconds iptables-legacy waits for the xtables lock, which all of its users share.
+// lockWaitSeconds is how long iptables-legacy waits for the lock file that all iptables processes on the host share.
 const lockWait = 10
 
 // sharedIPTables is the go-iptables handle of this process. It holds only the program's path and version,
 // so it is valid in every namespace.
 var sharedIPTables atomic.Pointer[iptables.IPTables]
 
-// openIPTables returns the handle for the iptables in PATH, where iptables-restore is found too.
-// Only the first successful call starts a process.
+// openIPTables returns the handle for the iptables program in PATH. Creating the handle runs iptables to read its
+// version, so the handle is cached.
 func openIPTables() (*iptables.IPTables, error) {
 	if ipt := sharedIPTables.Load(); ipt != nil {
 		return ipt, nil
@@ -36,8 +36,8 @@ func openIPTables() (*iptables.IPTables, error) {
 // withIPTables runs fn in the calling thread's network namespace, and stops waiting for it when ctx ends.
 //
 // go-iptables cannot cancel its process, so fn runs on another thread and may finish after withIPTables has returned an
-// error. Such a late change advances the nf_tables generation number, so the next Apply notices and corrects it. If fn
-// moves its thread to another namespace, the thread is moved back.
+// error. The kernel counts every change to the firewall, so the next Apply notices such a late change and corrects it.
+// If fn moves its thread to another namespace, the thread is moved back.
 func withIPTables[T any](ctx context.Context, fn func(*iptables.IPTables) (T, error)) (T, error) {
 	var zero T
 	if err := ctx.Err(); err != nil {
@@ -73,7 +73,7 @@ func withIPTables[T any](ctx context.Context, fn func(*iptables.IPTables) (T, er
 	}
 }
 
-// changeRule runs fn, which adds or deletes one rule, as one step of Apply.
+// changeRule runs fn, which adds or deletes one iptables rule. step describes the change in the log and in the error.
 func (k *Kernel) changeRule(ctx context.Context, step string, fn func(*iptables.IPTables) error) error {
 	return k.runStep(step, func() error {
 		k.counts.Execs++
@@ -88,8 +88,9 @@ func ListRules(ctx context.Context, table, chain string) ([]string, error) {
 	return withIPTables(ctx, func(ipt *iptables.IPTables) ([]string, error) { return ipt.List(table, chain) })
 }
 
-// TrySetMatch returns an error if iptables cannot match on ipsets and on a connection's state and labels, as security groups do.
-// It adds such rules in a temporary network namespace.
+// TrySetMatch returns an error if iptables lacks a feature that security groups need: matching on ipsets (sets of
+// addresses in the kernel), matching on a connection's state, or setting label bits on a connection. It tries such
+// rules in a temporary network namespace.
 func TrySetMatch(ctx context.Context) error {
 	_, err := withIPTables(ctx, func(ipt *iptables.IPTables) (any, error) {
 		if err := unix.Unshare(unix.CLONE_NEWNET); err != nil {

@@ -15,16 +15,16 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// A service link implements PrivateLink. It is a veth pair between the namespaces of a VPC endpoint and a load balancer
-// node. Its routing rules and routes have their own priority and protocol number, so that applyRouting does not delete
-// them.
+// A service link implements AWS PrivateLink, by which an endpoint in one VPC reaches a load balancer in another. The
+// link is a veth pair (a virtual cable) between the network namespaces of the endpoint and the load balancer. These
+// numbers identify its routing rules and routes, so that applyRouting does not delete them.
 const (
-	linkPriority = 900
-	linkProtocol = 207
+	linkPriority = 900 // the priority of a service link's routing rules ("ip rule")
+	linkProtocol = 207 // the protocol number of its routes, which says who added a route
 )
 
-// applyServiceLinks creates the planned service links, and removes all others. A link is created only after the
-// firewall rules of both its namespaces have been applied.
+// applyServiceLinks creates the planned service links, and removes all others. A link is created only when both its
+// namespaces are ready, which means that their firewall rules have been applied.
 func (k *Kernel) applyServiceLinks(d plan.Desired) error {
 	ready := map[string]bool{}
 	for _, b := range d.Services {
@@ -49,7 +49,7 @@ func (k *Kernel) applyServiceLinks(d plan.Desired) error {
 	return errors.Join(errs...)
 }
 
-// removeLinkEnds deletes the service links and their routing rules that are not in the plan. It runs in b's namespace.
+// removeLinkEnds deletes the service links that are not in the plan, and their routing rules. It runs in b's namespace.
 func (k *Kernel) removeLinkEnds(b plan.ServiceNamespace) error {
 	links, err := nlmsg.Retry(netlink.LinkList)
 	if err != nil {
@@ -89,8 +89,8 @@ func linkRules() ([]netlink.Rule, error) {
 	return slices.DeleteFunc(rules, func(r netlink.Rule) bool { return r.Priority != linkPriority }), err
 }
 
-// createLinks creates the missing service links of b, if the namespace at the other end is ready. It runs in b's
-// namespace.
+// createLinks creates the missing service links of b, if the namespace at the other end has its firewall rules. ready
+// says that for each namespace, by name. The function runs in b's namespace.
 func (k *Kernel) createLinks(b plan.ServiceNamespace, ready map[string]bool) error {
 	for _, e := range b.LinkEnds {
 		if _, err := netlink.LinkByName(e.Name); err == nil || !ready[e.Peer] {
@@ -128,13 +128,14 @@ func (k *Kernel) configureLinkEnds(b plan.ServiceNamespace) error {
 	for _, e := range b.LinkEnds {
 		link, err := netlink.LinkByName(e.Name)
 		if err != nil {
-			continue // the namespace at the other end is not ready
+			continue // the link was not created, because the other namespace has no firewall rules yet
 		}
 		if err := k.configureLinkEnd(b, e, link); err != nil {
 			return err
 		}
 
-		// Each link has its own routing table, which a packet's firewall mark selects.
+		// Each link has its own routing table. A routing rule selects that table for packets that the firewall has
+		// tagged with the number e.Mark.
 		if slices.ContainsFunc(rules, func(r netlink.Rule) bool { return r.Table == e.Mark }) {
 			continue
 		}
@@ -147,6 +148,7 @@ func (k *Kernel) configureLinkEnds(b plan.ServiceNamespace) error {
 	return nil
 }
 
+// configureLinkEnd gives link, the device of e, its address, MAC, MTU, neighbour (ARP) entry and route.
 func (k *Kernel) configureLinkEnd(b plan.ServiceNamespace, e plan.LinkEnd, link netlink.Link) error {
 	n := plan.Namespace{Name: b.Name}
 	if e.Address.IsValid() {

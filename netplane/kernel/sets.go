@@ -19,9 +19,10 @@ import (
 // rule can match a whole set, and the members can change without rewriting the rule.
 type setState map[string]observedSet
 
+// observedSet is one ipset as it was read from the kernel.
 type observedSet struct {
-	typ     string
-	ipv6    bool
+	typ     string               // the ipset type, such as "hash:ip"
+	ipv6    bool                 // the set holds IPv6 addresses
 	members map[memberKey]string // the value is the member's MAC, or "" if the set has no MACs
 }
 
@@ -31,10 +32,11 @@ type memberKey struct {
 	bits int // the prefix length; only in a set of networks
 }
 
-// ownSets matches the names of Mica's ipsets. Other sets, which an administrator may have created for debugging, are
-// never deleted.
+// ownSetNames matches the names of Mica's ipsets. Other sets, which an administrator may have created for debugging,
+// are never deleted.
 var ownSets = regexp.MustCompile(`^(local|public|remote|ended|resets|pairs-[0-9a-f]{11}|(sg|pl|resets)-[0-9a-f]{8,17})(-v6)?$`)
 
+// observeSets reads the ipsets of the calling thread's namespace.
 func observeSets() (setState, error) {
 	list, err := netlink.IpsetListAll()
 	if err != nil {
@@ -48,14 +50,14 @@ func observeSets() (setState, error) {
 			s = observedSet{r.TypeName, r.Family == unix.AF_INET6, map[memberKey]string{}}
 			out[r.SetName] = s
 		}
-		if r.TypeName == plan.SetExpiring { // firewall rules and revocations fill this set, so the plan does not list its members
+		if r.TypeName == plan.SetExpiring { // this set's members come and go at run time, so they are not compared with the plan
 			continue
 		}
 		for _, e := range r.Entries {
 			if a, ok := netip.AddrFromSlice(e.IP); ok {
 				m := memberKey{ip: a}
 				if r.TypeName == plan.SetHashNet {
-					m.bits = int(e.CIDR) % 128 // a single IPv6 address has 0 bits, as in plan.Member
+					m.bits = int(e.CIDR) % 128 // turns /128 into 0, which is how plan.Member writes a single IPv6 address
 				}
 				s.members[m] = e.MAC.String()
 			}
@@ -85,7 +87,8 @@ func (k *Kernel) growSets(n plan.Namespace) (setState, error) {
 
 	for _, s := range n.Sets {
 		have, ok := state[s.Name]
-		// Another program created it, so none of Mica's rules refers to it.
+		// A set of the wrong type or family was created by another program. None of Mica's rules refers to it, so it
+		// can be replaced.
 		if ok && (have.typ != s.Type || have.ipv6 != (s.Family == plan.IPv6)) {
 			err := k.runStep(fmt.Sprintf("destroy set %s in %s, a %s", s.Name, n.Name, have.typ), func() error { return netlink.IpsetDestroy(s.Name) })
 			if err != nil {
@@ -114,7 +117,7 @@ func (k *Kernel) growSets(n plan.Namespace) (setState, error) {
 	return state, nil
 }
 
-// addMembers creates the sets and adds the members that n has and was lacks.
+// addMembers creates the ipsets and adds the members that the new plan n has and the old plan (was) lacks.
 func (k *Kernel) addMembers(was, n plan.Namespace) error {
 	old := setsByName(was)
 	for _, s := range n.Sets {
@@ -140,8 +143,8 @@ func (k *Kernel) addMembers(was, n plan.Namespace) error {
 	return nil
 }
 
-// dropMembers removes the sets and members that was has and n lacks. It reports whether a remaining set lost a member,
-// or a member changed its MAC.
+// dropMembers removes the ipsets and members that the old plan (was) has and the new plan n lacks. It reports whether a
+// remaining set lost a member, or a member changed its MAC.
 func (k *Kernel) dropMembers(was, n plan.Namespace) (dropped bool, err error) {
 	wanted := setsByName(n)
 	for _, s := range was.Sets {
@@ -179,6 +182,7 @@ func sameMember(a, b plan.Member) bool { return a == b }
 
 func memberKeyOf(m plan.Member) memberKey { return memberKey{m.IP, m.Bits} }
 
+// makeSet creates an empty ipset, and logs the change. namespace is only for messages.
 func (k *Kernel) makeSet(s plan.Set, namespace string) error {
 	return k.runStep(fmt.Sprintf("create set %s in %s", s.Name, namespace), func() error { return createSet(s) })
 }
@@ -195,7 +199,7 @@ func (k *Kernel) addMember(set, namespace string, m, old plan.Member, replace bo
 	})
 }
 
-// hasSurplus reports whether shrinkSets will remove a member.
+// hasSurplus reports whether one of n's ipsets has a member in the kernel that the plan does not list.
 func (state setState) hasSurplus(n plan.Namespace) bool {
 	for _, s := range n.Sets {
 		if len(surplusMembers(state[s.Name], s)) > 0 {
@@ -220,7 +224,7 @@ func surplusMembers(have observedSet, want plan.Set) []memberKey {
 	return out
 }
 
-// shrinkSets removes the members and sets that are not in the plan.
+// shrinkSets removes the members and ipsets that are not in the plan. state is the snapshot that growSets returned.
 func (k *Kernel) shrinkSets(n plan.Namespace, state setState) error {
 	wanted := map[string]bool{}
 	for _, s := range n.Sets {
@@ -261,9 +265,10 @@ func ipsetEntry(m plan.Member) *netlink.IPSetEntry {
 	return e
 }
 
-// recentSeconds is the default time after which the kernel removes a member from a plan.SetExpiring set.
+// memberTimeoutSeconds is the default time after which the kernel removes a member from a plan.SetExpiring set.
 const recentSeconds = 5
 
+// createSet creates an empty ipset in the calling thread's namespace.
 func createSet(s plan.Set) error {
 	if s.Type == plan.SetExpiring {
 		family := [...]uint8{plan.IPv4: unix.AF_INET, plan.IPv6: unix.AF_INET6}[s.Family]
@@ -282,8 +287,8 @@ func createSet(s plan.Set) error {
 	return createBitmap(s)
 }
 
-// createBitmap creates a bitmap ipset with a raw netlink request, because the library cannot specify the set's address
-// range.
+// createBitmap creates an ipset of the type bitmap:ip,mac, which has a slot for each address in s.Range. It uses a raw
+// netlink request, because the library cannot specify the range.
 func createBitmap(s plan.Set) error {
 	req := nl.NewNetlinkRequest(nl.IPSET_CMD_CREATE|unix.NFNL_SUBSYS_IPSET<<8, nl.GetIpsetFlags(nl.IPSET_CMD_CREATE)|unix.NLM_F_EXCL)
 	req.AddData(&nl.Nfgenmsg{NfgenFamily: unix.AF_INET, Version: nl.NFNETLINK_V0})

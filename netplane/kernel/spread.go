@@ -16,8 +16,9 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// SetBalancerRules writes the NAT rules with which a load balancer node distributes connections to its targets, and closes the
-// flows to former targets. The targets are not part of the plan, because they change with every health check result.
+// SetBalancerRules writes the NAT rules with which a load balancer distributes connections to its targets, and closes
+// the connections to former targets. eniID is the load balancer's network interface on this host. The targets are not
+// part of the plan that Apply receives, because any health check can change them.
 func (k *Kernel) SetBalancerRules(ctx context.Context, eniID string, spread plan.BalancerRules) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -58,8 +59,9 @@ func (targets staleUDPFlows) MatchConntrackFlow(f *netlink.ConntrackFlow) bool {
 	return f.Forward.Protocol == unix.IPPROTO_UDP && !slices.Contains(targets[f.Forward.DstPort], targetOf(f))
 }
 
-// staleTCPFlows matches the TCP connections to targets that are no longer in their group's Connected list. The
-// connections of a group that no listener uses any more continue.
+// staleTCPFlows matches the TCP connections whose target is no longer in its target group's Connected list, which has
+// the targets that may keep their connections. It holds the current target groups. The connections of any other group
+// do not match, and so stay open.
 type staleTCPFlows []plan.TCPGroup
 
 // MatchConntrackFlow implements netlink.CustomConntrackFilter.
@@ -73,8 +75,8 @@ func targetOf(f *netlink.ConntrackFlow) netip.AddrPort {
 	return netip.AddrPortFrom(from.Unmap(), f.Reverse.SrcPort)
 }
 
-// Forwarded returns how many bytes and connections the kernel has forwarded for a load balancer node. It reads them
-// from the counters of the node's iptables rules.
+// BalancerCounters returns how many bytes and connections the kernel has forwarded for the load balancer with the
+// network interface eniID. It reads them from the counters of the iptables rules in the load balancer's namespace.
 func (k *Kernel) Forwarded(ctx context.Context, eniID string) (plan.BalancerCounters, error) {
 	var text []byte
 	err := k.InServiceNamespace(eniID, func() (err error) {

@@ -12,7 +12,7 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-const sysctlDir = "/proc/sys/"
+const sysctlDir = "/proc/sys/" // each kernel parameter (sysctl) is a file below this directory
 
 // applyHostSysctls sets kernel parameters in the host's namespace. It first records their original values, so that they
 // can be restored.
@@ -28,8 +28,8 @@ func (k *Kernel) applyHostSysctls(list []plan.Sysctl) error {
 	return k.applySysctls(list, "")
 }
 
-// applySysctls sets the kernel parameters that differ, in the calling thread's namespace. where is the namespace's
-// name, for messages.
+// applySysctls sets the listed kernel parameters in the calling thread's namespace, unless they already have the right
+// value. where is the namespace's name, for messages.
 func (k *Kernel) applySysctls(list []plan.Sysctl, where string) error {
 	for _, s := range list {
 		path := sysctlDir + s.Path
@@ -65,7 +65,7 @@ func (k *Kernel) sysctlFile() string {
 	return filepath.Join(k.cfg.StateDir, "sysctl-"+k.cfg.Prefix+".json")
 }
 
-// readOriginalSysctls returns the recorded original values, by path.
+// readOriginalSysctls returns the values that the host's sysctls had before Mica changed them, by path.
 func (k *Kernel) readOriginalSysctls() (map[string]string, error) {
 	was := map[string]string{}
 	b, err := os.ReadFile(k.sysctlFile())
@@ -91,7 +91,8 @@ func (k *Kernel) rememberSysctl(path, value string) error {
 	return k.writeOriginalSysctls(was)
 }
 
-// writeState atomically replaces a file in StateDir.
+// writeStateFile atomically replaces the file at path with b. It creates the file's directory, cfg.StateDir, if
+// necessary.
 func (k *Kernel) writeState(path string, b []byte) error {
 	if err := os.MkdirAll(k.cfg.StateDir, 0o755); err != nil {
 		return err

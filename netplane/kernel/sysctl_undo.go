@@ -11,13 +11,13 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// hostSysctls describes the host's sysctls that this release or an older one changes, by the last element of their
-// path.
+// hostSysctls describes the host's kernel parameters (sysctls) that this or an older release of Mica changes. The key
+// is the last element of the sysctl's path.
 var hostSysctls = map[string]struct {
 	value string // the value that Mica writes
-	// A lasting setting stays until Cleanup, even if no guest needs it. Another program may have enabled forwarding
-	// after Mica did, which cannot be detected, so stopping the last guest must not disable it. accept_ra must stay 2
-	// while forwarding is on, or the host would ignore IPv6 router advertisements.
+	// lasting means that the value stays until Kernel.Cleanup, even if no guest needs it. Another program may have come
+	// to rely on forwarding after Mica enabled it. Mica cannot detect that, so stopping the last guest must not disable
+	// forwarding. accept_ra must stay 2 while forwarding is on, or the host would ignore IPv6 router advertisements.
 	lasting bool
 }{
 	"ip_forward":  {"1", true},
@@ -52,7 +52,7 @@ func (k *Kernel) undoUnplannedSysctls(r plan.HostNamespace) error {
 	return nil
 }
 
-// undoSysctl restores a sysctl's original value, unless the host's owner has set a different value since Mica changed
+// undoSysctl restores a sysctl's original value, unless the administrator has set a different value since Mica changed
 // it.
 func (k *Kernel) undoSysctl(name, original string) error {
 	if setting, known := hostSysctls[path.Base(name)]; known && readSysctl(name) != setting.value {
@@ -60,12 +60,13 @@ func (k *Kernel) undoSysctl(name, original string) error {
 	}
 
 	err := k.runStep("restore "+name+" = "+original, func() error { return os.WriteFile(sysctlDir+name, []byte(original), 0) })
-	if errors.Is(err, os.ErrNotExist) { // its device may be gone
+	if errors.Is(err, os.ErrNotExist) { // the sysctl belonged to a network device that has been deleted
 		return nil
 	}
 	return err
 }
 
+// writeOriginalSysctls saves to disk the values that the host's sysctls had before Mica changed them, by path.
 func (k *Kernel) writeOriginalSysctls(original map[string]string) error {
 	text, err := json.Marshal(original)
 	if err != nil {

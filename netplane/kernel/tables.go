@@ -19,22 +19,23 @@ import (
 type tableState struct {
 	nat           []plan.Table       // the nat table that SetBalancerRules has added for a load balancer's targets
 	balancerRules plan.BalancerRules // the input from which nat was built
-	// keepsNAT keeps an existing nat table even if nat is nil. An earlier agent process wrote that table, and the load
-	// balancer's HAProxy cannot connect without it.
+	// keepsNAT means that the kernel's nat table must not be emptied, even while the field nat is nil. After Mica
+	// restarts, the kernel still has the table that the previous process wrote, and the load balancer's HAProxy needs
+	// it to reach its targets.
 	keepsNAT bool
-	// generation is the nf_tables transaction count at the time when the kernel last matched this cache.
+	// generation is the kernel's count of changes to the namespace's firewall, at the time when the rules last matched
+	// this cache.
 	generation uint32
 	valid      bool         // the cached tables and generation can be trusted
-	ip, bridge []plan.Table // the last tables written with iptables and ip6tables, and with ebtables
-	ipv6       bool         // ip6tables may have rules, so it is read even if no IPv6 table is wanted
+	ip, bridge []plan.Table // the tables last written: ip with iptables and ip6tables, bridge with ebtables
+	ipv6       bool         // the kernel may have IPv6 rules, so they must be read even if the plan has none
 	jumps      []plan.Jump  // only for the host's namespace: the jumps from built-in chains to Mica's chains
 	// printed records, by chainKey, how iptables-save prints each chain that Mica wrote. The two texts can differ, for
 	// example by a protocol's name instead of its number.
 	printed map[string]printedChain
-	// rejected holds the rules that the kernel does not accept. They are tried again after retryIn more calls of
-	// applyTables.
+	// rejected holds the rules that the kernel has refused. They are left out when the tables are written.
 	rejected map[ruleKey]bool
-	retryIn  int
+	retryIn  int // the number of calls of applyTables until the rejected rules are tried again
 }
 
 // printedChain holds a chain's rules as Mica wrote them, and as iptables-save prints them.
@@ -45,9 +46,9 @@ type savedTables map[string]*savedTable
 
 // savedTable is one table of that output. Its maps are keyed by chain name.
 type savedTable struct {
-	order  []string          // the chain names, in the order of the output
-	policy map[string]string // "-" for chains that are not built in
-	rules  map[string][]string
+	order  []string            // the chain names, in the order of the output
+	policy map[string]string   // a built-in chain's verdict if no rule decides, or "-" for other chains
+	rules  map[string][]string // each rule without its leading "-A chain"
 }
 
 // parseSave reads the output of iptables-save or ebtables-save.
@@ -76,6 +77,7 @@ func parseSave(text string) savedTables {
 	return out
 }
 
+// rules returns the rules of a chain, or nil if the table or the chain does not exist.
 func (c savedTables) rules(table, chain string) []string {
 	if t := c[table]; t != nil {
 		return t.rules[chain]
@@ -83,8 +85,8 @@ func (c savedTables) rules(table, chain string) []string {
 	return nil
 }
 
-// nftGeneration returns the generation number of the calling thread's namespace. nf_tables increments that number with
-// every transaction that changes the firewall.
+// nftGeneration returns the firewall's generation number in the calling thread's namespace. nf_tables, the kernel's
+// packet filter behind iptables, increments that number with every transaction that changes the firewall.
 func nftGeneration() (uint32, error) {
 	const getGen, attrID = 16, 1 // NFT_MSG_GETGEN, NFTA_GEN_ID
 	req := nl.NewNetlinkRequest(unix.NFNL_SUBSYS_NFTABLES<<8|getGen, 0)
@@ -135,8 +137,9 @@ func sameTables(a, b []plan.Table) bool {
 	})
 }
 
-// writeTables makes the iptables (ip) and ebtables (bridge) tables of a namespace match the plan, and reports whether
-// it changed any. It runs in that namespace. Mica owns all tables there, so unplanned rules are removed.
+// writeTables makes the firewall of a namespace match the planned tables, and reports whether it changed any. ip has
+// the tables for iptables and ip6tables, and bridge those for ebtables, which filters Ethernet frames. It runs in that
+// namespace. Mica owns all tables there, so unplanned rules are removed.
 func (k *Kernel) writeTables(ctx context.Context, namespace string, ip, bridge []plan.Table) (bool, error) {
 	s := k.tableCache(namespace)
 	wrote := false
@@ -164,7 +167,7 @@ func (k *Kernel) writeTables(ctx context.Context, namespace string, ip, bridge [
 
 	var err error
 	if changed {
-		// Read the rules back, because another program may have written since the restore.
+		// Read the rules back, because another program may have changed them since syncTables wrote them.
 		if _, err := k.verify(ctx, s, namespace, ip, bridge); err != nil {
 			return false, err
 		}
@@ -177,14 +180,15 @@ func (k *Kernel) writeTables(ctx context.Context, namespace string, ip, bridge [
 	return wrote || changed, nil
 }
 
-// program is iptables, ip6tables or ebtables, with its desired tables.
+// program is one of the firewall programs iptables, ip6tables and ebtables, with the tables that it must write.
 type program struct {
 	name   string
 	tables []plan.Table
 }
 
-// programs returns the programs that a namespace uses, in the order in which they must write. The ebtables rules admit
-// IPv6 frames, so the ip6tables rules are added before them and removed after them.
+// programs returns the firewall programs that a namespace uses, in the order in which they must write. The ebtables
+// rules let IPv6 frames in, and the ip6tables rules filter those frames. So that no frame passes unfiltered, the
+// ip6tables rules are added first and removed last.
 func (s *tableState) programs(ip, bridge []plan.Table) []program {
 	four, six := program{plan.IPv4.Program(), plan.IPv4.Tables(ip)}, program{plan.IPv6.Program(), plan.IPv6.Tables(ip)}
 	frames := program{"ebtables", bridge}
@@ -225,7 +229,8 @@ func (k *Kernel) writeChangedChains(ctx context.Context, s *tableState, namespac
 	return known, nil
 }
 
-// writeChangedFamily does the work of writeChangedChains for IPv4 or IPv6. It returns the number of transactions.
+// writeChangedFamily writes the IPv4 or IPv6 chains in want that differ from the cache. It returns the number of kernel
+// transactions that this took.
 func (k *Kernel) writeChangedFamily(ctx context.Context, s *tableState, namespace string, f plan.Family, want []plan.Table) (int, error) {
 	read := savedTables{}
 	for _, t := range f.Tables(s.ip) {
@@ -258,8 +263,9 @@ func toSavedTable(t plan.Table) *savedTable {
 	return out
 }
 
-// verify reads back the chains that were written, checks the number of their rules, and records how iptables-save
-// prints them. It returns the parsed IPv4 tables, or nil if ip has none.
+// verify reads back the chains that were written, and checks the number of their rules. It records in s how
+// iptables-save prints them, and the current generation. It returns the IPv4 tables that it read, or nil if ip has
+// none.
 func (k *Kernel) verify(ctx context.Context, s *tableState, namespace string, ip, bridge []plan.Table) (readIP savedTables, err error) {
 	if s.generation, err = nftGeneration(); err != nil && !k.legacyIPTables {
 		return nil, err
@@ -291,6 +297,7 @@ func (k *Kernel) verify(ctx context.Context, s *tableState, namespace string, ip
 	return readIP, nil
 }
 
+// chainKey returns a chain's key in tableState.printed.
 func chainKey(program, table, chain string) string { return program + " " + table + " " + chain }
 
 // chainMatches reports whether the kernel's chain equals the planned chain c. It allows for rules that are printed
@@ -313,6 +320,7 @@ func (s *tableState) chainMatches(program, table string, c plan.Chain, have *sav
 	return ok && slices.Equal(p.written, c.Rules) && slices.Equal(p.saved, rules)
 }
 
+// leadingNegation matches a "!" and the option that follows it, as in "! -p".
 var leadingNegation = regexp.MustCompile(`! (-\S+)`)
 
 // sameButForNegation compares two rules, ignoring the position of "!". ebtables 1.8.11 prints "-p ! IPv4" as "! -p
@@ -374,8 +382,8 @@ func restoreInput(s *tableState, program string, want []plan.Table, read savedTa
 	return b.String(), names, tables
 }
 
-// diff returns the input for iptables-restore --noflush that turns the table have into t, and the names of the changed
-// chains.
+// diff returns the input for iptables-restore that turns the table have into t, and the names of the changed chains.
+// The input has only those chains, so it needs the option --noflush, which keeps all others.
 func (s *tableState) diff(program string, t plan.Table, have *savedTable) (string, []string) {
 	var declare, flush, rules, drop strings.Builder
 	var names []string

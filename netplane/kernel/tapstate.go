@@ -11,17 +11,19 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// TapState says which network namespace a guest's tap device is in.
+// TapState says which network namespace a guest's tap is in. A tap is the device at the host's end of a guest's virtual
+// network card.
 type TapState int
 
 // The states of a tap.
 const (
-	TapAbsent   TapState = iota
-	TapInHost            // in the host's namespace, as CreateTap leaves it
-	TapAttached          // in its VPC's namespace or the LAN namespace, as MoveTap leaves it
+	TapAbsent   TapState = iota // in none of the namespaces below
+	TapInHost                   // in the host's own namespace, where CreateTap creates it
+	TapAttached                 // moved by MoveTap to its VPC's namespace, or to the namespace for guests that are directly on a physical LAN
 )
 
-// TapState finds a tap. It looks in the host's namespace, the VPC's namespace and the LAN namespace.
+// TapState reports where the tap with that name is. It looks in the host's namespace, then in the VPC's, then in the
+// namespace for guests that are directly on a physical LAN.
 func (k *Kernel) TapState(_ context.Context, name, vpcID string) (TapState, error) {
 	there := func() (bool, error) {
 		_, err := netlink.LinkByName(name)
@@ -50,10 +52,10 @@ func (k *Kernel) TapState(_ context.Context, name, vpcID string) (TapState, erro
 	return TapAbsent, nil
 }
 
-// Traffic counts what a guest has received and sent.
+// Traffic counts what a guest has received (In) and sent (Out).
 type Traffic struct{ BytesIn, BytesOut, PacketsIn, PacketsOut uint64 }
 
-// Traffic returns the counters of an interface's tap.
+// Traffic returns what a guest has received and sent through the network interface eniID. It reads the tap's counters.
 func (k *Kernel) Traffic(vpcID, eniID string) (out Traffic, err error) {
 	namespace := plan.NamespaceName(k.cfg.Prefix, vpcID)
 	if !hasLink(namespace, plan.TapName(k.cfg.Prefix, eniID)) {

@@ -8,8 +8,9 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// Throttled returns the public addresses whose accounts use too much of the host's connection tracking table, for
-// plan.Host.Throttled. capacity is the table's size. The calling thread must be in the host's namespace.
+// ThrottledAddresses returns the guests' public addresses whose new connections must be limited, for
+// plan.Host.Throttled. The kernel tracks the connections of all guests in one table with capacity entries, and these
+// addresses belong to accounts that use too much of it. The calling thread must be in the host's namespace.
 func (k *Kernel) Throttled(capacity int) ([]netip.Prefix, error) {
 	entries, err := conntrack.List()
 	if err != nil {
@@ -20,6 +21,8 @@ func (k *Kernel) Throttled(capacity int) ([]netip.Prefix, error) {
 	free := capacity
 	held := map[string]map[netip.Prefix]int{}
 	for _, e := range entries {
+		// An entry is "assured" once its connection is established. The kernel evicts the others when the table is
+		// full, so they do not count.
 		if !e.Assured() {
 			continue
 		}
@@ -43,9 +46,10 @@ func (k *Kernel) Throttled(capacity int) ([]netip.Prefix, error) {
 	return plan.Throttle(held, free), nil
 }
 
-// addressOwners maps each address and delegated prefix that the host routes to a guest to the guest's account.
+// addressOwners maps each address or IPv6 prefix that the host routes to a guest to the account that owns the guest.
 type addressOwners map[netip.Prefix]string
 
+// publicAddressOwners derives the accounts of the guests' public addresses from the host's planned routes.
 func (k *Kernel) publicAddressOwners() addressOwners {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -57,8 +61,8 @@ func (k *Kernel) publicAddressOwners() addressOwners {
 			continue
 		}
 
-		// Use the link's name if the account is unknown. That is the case for a Client VPN server, which has its own
-		// link, and for VPCs from a control plane of an earlier release.
+		// If the account is unknown, the link's name stands in for it. It is unknown for a Client VPN server, whose
+		// link does not belong to a VPC, and if the control plane is too old to send a VPC's account.
 		out[route.To] = route.Link
 		at := slices.IndexFunc(k.desired.Namespaces, func(n plan.Namespace) bool { return plan.GatewayName(k.cfg.Prefix, n.VPCID) == route.Link })
 		if at >= 0 && k.desired.Namespaces[at].VPC.Account != "" {
@@ -68,7 +72,8 @@ func (k *Kernel) publicAddressOwners() addressOwners {
 	return out
 }
 
-// find returns the address or delegated IPv6 prefix that contains a, and its account.
+// find returns the guest's address that equals a, or else the guest's IPv6 prefix that contains a, and the account that
+// owns it.
 func (o addressOwners) find(a netip.Addr) (address netip.Prefix, account string, found bool) {
 	address = netip.PrefixFrom(a, a.BitLen())
 	if account, found = o[address]; found || a.Is4() {

@@ -18,8 +18,8 @@ import (
 
 // natRule is a one-to-one NAT rule, which replaces one IPv4 address with another and has no other conditions.
 type natRule struct {
-	target   string // DNAT changes the destination, and SNAT the source
-	from, to netip.Addr
+	target   string     // the iptables action: "DNAT" changes the destination, and "SNAT" the source
+	from, to netip.Addr // the original address, and its replacement
 }
 
 // parseNATRule parses a one-to-one NAT rule in iptables syntax. It returns false for any other rule.
@@ -46,8 +46,9 @@ func parseNATRule(rule string) (t natRule, ok bool) {
 }
 
 // rewriteNATChains rewrites chains of one-to-one NAT rules over netlink, in one transaction. These rules change
-// whenever an instance with a public address starts or stops, and starting iptables-restore would slow that down. If
-// any other change is needed, it writes nothing and returns false.
+// whenever an instance with a public address starts or stops, and starting iptables-restore would slow that down. names
+// lists the chains to write, as "table/chain", and tables has their rules. If one of them is not a chain of such rules,
+// it writes nothing and returns false.
 func (k *Kernel) rewriteNATChains(names []string, tables []plan.Table, namespace string) (done bool, err error) {
 	var chains []plan.Chain
 	for _, t := range tables {
@@ -60,7 +61,7 @@ func (k *Kernel) rewriteNATChains(names []string, tables []plan.Table, namespace
 			}
 		}
 	}
-	if len(chains) != len(names) { // a chain must be deleted
+	if len(chains) != len(names) { // a named chain is not in tables, so it must be deleted, which is left to iptables-restore
 		return false, nil
 	}
 
@@ -92,23 +93,25 @@ func (k *Kernel) rewriteNATChains(names []string, tables []plan.Table, namespace
 // The transaction is sent in one piece, and the kernel queues all replies before the first is read. The default buffers
 // overflow at a few hundred rules. The sizes are only limits, so unused space costs no memory.
 func socketBuffersFor(rules int) nftables.SockOption {
-	const most = 4 << 10 // bytes for each rule, including the kernel's overhead for a message
+	const most = 4 << 10 // the most bytes that one rule needs, including the kernel's overhead for a message
 	size := 1<<20 + rules*most
 	return func(c *netlink.Conn) error {
 		return errors.Join(c.SetReadBuffer(size), c.SetWriteBuffer(size))
 	}
 }
 
-// expressions returns the rule in the form in which iptables-nft writes it, so that iptables-save can still print it.
+// expressions returns the rule as instructions for nf_tables, the kernel's packet filter. They are the same that
+// iptables itself would write, so that iptables-save can still print the rule.
 func (t natRule) expressions() []expr.Any {
-	const sourceOffset, destinationOffset = 12, 16 // in an IPv4 header
+	const sourceOffset, destinationOffset = 12, 16 // the byte offsets of the two addresses in an IPv4 header
 	offset := uint32(destinationOffset)
 	target := &expr.Target{Name: t.target, Rev: 2, Info: &xt.NatRange2{NatRange: xt.NatRange{
 		Flags: uint(xt.NatRangeMapIPs), MinIP: t.to.AsSlice(), MaxIP: t.to.AsSlice(),
 	}}}
 	if t.target == "SNAT" {
 		offset = sourceOffset
-		// Use revision 0 of the SNAT target, whose argument is a struct nf_nat_ipv4_multi_range_compat.
+		// SNAT uses version 0 of the kernel's interface. Its argument is the C struct nf_nat_ipv4_multi_range_compat:
+		// the number of ranges, flags, the first and last address, and an unused port range.
 		info := binary.NativeEndian.AppendUint32(nil, 1)
 		info = binary.NativeEndian.AppendUint32(info, uint32(xt.NatRangeMapIPs))
 		info = append(append(info, t.to.AsSlice()...), t.to.AsSlice()...)

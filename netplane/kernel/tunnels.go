@@ -21,21 +21,23 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// tunnelFlags are the bridge port settings of a VXLAN device, which carries a subnet's frames to other hosts inside UDP
-// packets. The port neither learns nor floods, because the plan lists every remote MAC. Unlike a tap it is not locked
-// to those MACs, because routed packets have the router's source MAC.
+// tunnelFlags are the settings that a VXLAN device has as a port of its bridge (a virtual switch). The device carries a
+// subnet's frames to other hosts inside UDP packets. The plan lists every remote MAC, so the bridge need not learn MACs
+// from this port, or flood it with broadcasts and frames for unknown MACs. Unlike a guest's port, it accepts any source
+// MAC, because routed packets arrive with the router's.
 var tunnelFlags = []nlmsg.PortFlag{
 	{Attr: nl.IFLA_BRPORT_LEARNING, On: 0},
 	{Attr: nl.IFLA_BRPORT_UNICAST_FLOOD, On: 0},
 	{Attr: nl.IFLA_BRPORT_MCAST_FLOOD, On: 0},
 	{Attr: nl.IFLA_BRPORT_BCAST_FLOOD, On: 0},
 	{Attr: nl.IFLA_BRPORT_PROXYARP_WIFI, On: 1}, // the bridge answers ARP requests on behalf of the remote guests
-	{Attr: nl.IFLA_BRPORT_GUARD, On: 1},
+	{Attr: nl.IFLA_BRPORT_GUARD, On: 1},         // do not accept spanning tree messages (BPDUs) from the tunnel
 }
 
-// applyTunnel creates a VXLAN device, attaches it to its bridge, and sets its port flags and forwarding entries before
-// it brings the device up. It runs in the VPC's namespace. A device with the wrong network identifier (VNI) or local
-// address is recreated, because neither can be changed.
+// applyTunnel creates a VXLAN device, attaches it to its bridge, and sets its tunnelFlags and forwarding entries before
+// it brings the device up. link is the existing device or nil, and ports is a snapshot of the bridges' ports. It runs
+// in the VPC's namespace. A device with the wrong network identifier (VNI) or local address is recreated, because
+// neither can be changed.
 func (k *Kernel) applyTunnel(link, bridge netlink.Link, t plan.Tunnel, ports portState, namespace string) error {
 	if v, ok := link.(*netlink.Vxlan); link != nil && (!ok || !tunnelMatches(v, t)) {
 		if err := k.runStep("delete link "+t.Name+in(namespace), func() error { return netlink.LinkDel(link) }); err != nil {
@@ -76,7 +78,8 @@ func (k *Kernel) applyTunnel(link, bridge netlink.Link, t plan.Tunnel, ports por
 		}
 	}
 
-	// Each remote MAC needs two entries. The tunnel's entry names the host, and the bridge's entry names the tunnel.
+	// Each remote MAC needs two forwarding entries: one makes the bridge send its frames to the tunnel, and one tells
+	// the tunnel which host has the MAC.
 	var macs []net.HardwareAddr
 	for _, f := range t.Entries {
 		macs = append(macs, f.MAC)
@@ -97,9 +100,9 @@ func tunnelMatches(v *netlink.Vxlan, t plan.Tunnel) bool {
 	return v.VxlanId == t.VNI && local == t.Local && v.Port == t.Port && !v.Learning
 }
 
-// createTunnel creates a VXLAN device in the calling thread's namespace. The request is sent from the host's namespace,
-// because the device's UDP socket stays in the namespace that created it. Creating the device there and moving it
-// afterwards could leave it behind after a crash.
+// createTunnel creates a VXLAN device in the calling thread's namespace. It sends the request from the host's
+// namespace, because the device's UDP socket stays where the request came from, and must reach other hosts. One request
+// both creates and places the device, so a crash cannot leave it in the host's namespace.
 func (k *Kernel) createTunnel(t plan.Tunnel) error {
 	here, err := netns.Current()
 	if err != nil {
@@ -123,8 +126,9 @@ func (k *Kernel) createTunnel(t plan.Tunnel) error {
 	})
 }
 
-// applyRemoteFDB makes a VXLAN device's own forwarding entries match the plan. Each entry maps a MAC address to the
-// host that has it.
+// applyRemoteFDB makes a VXLAN device's forwarding database (FDB) match the plan. Each entry maps a MAC address to the
+// host that has it. index is the device's index, list has its current entries, and ports has their UDP ports, by
+// fdbKey.
 func (k *Kernel) applyRemoteFDB(index int, t plan.Tunnel, list []netlink.Neigh, ports map[string]int, namespace string) error {
 	have := map[string]plan.FDBEntry{}
 	for _, e := range list {
@@ -171,8 +175,8 @@ func (k *Kernel) setFDBEntry(index int, tunnel string, f plan.FDBEntry, namespac
 	})
 }
 
-// addFDBEntry writes a VXLAN forwarding entry with a raw netlink request, because the library cannot set an entry's
-// port.
+// addFDBEntry writes a forwarding entry of the VXLAN device with that index. flags are extra netlink flags. It uses a
+// raw netlink request, because the library cannot set an entry's UDP port.
 func addFDBEntry(index int, f plan.FDBEntry, flags int) error {
 	req := nl.NewNetlinkRequest(unix.RTM_NEWNEIGH, unix.NLM_F_CREATE|unix.NLM_F_ACK|flags)
 	req.AddData(&netlink.Ndmsg{
@@ -190,8 +194,8 @@ func fdbKey(e netlink.Neigh) string {
 	return fmt.Sprint(e.LinkIndex, " ", e.HardwareAddr, " ", e.IP)
 }
 
-// listFDB returns the forwarding entries of all bridges and VXLAN devices. The map has the UDP ports of the entries
-// that set one, by fdbKey.
+// listFDB returns the forwarding entries of all bridges and VXLAN devices, which say where the frames for a MAC go. The
+// map has the UDP ports of the entries that set one, by fdbKey.
 func listFDB() ([]netlink.Neigh, map[string]int, error) {
 	msgs, err := nlmsg.Retry(func() ([][]byte, error) {
 		req := nl.NewNetlinkRequest(unix.RTM_GETNEIGH, unix.NLM_F_DUMP)
@@ -227,8 +231,8 @@ func listFDB() ([]netlink.Neigh, map[string]int, error) {
 	return list, ports, nil
 }
 
-// deleteFDBEntry deletes both entries of a remote MAC: the tunnel's entry, which names the host, and the bridge's
-// entry, which names the tunnel.
+// deleteFDBEntry deletes both forwarding entries of a remote MAC: the tunnel's, which says which host has the MAC, and
+// the bridge's, which leads to the tunnel.
 func (k *Kernel) deleteFDBEntry(index int, tunnel string, f plan.FDBEntry, namespace string) error {
 	return k.runStep(fmt.Sprintf("delete fdb entries %s at %s on %s%s", f.MAC, f.Host, tunnel, in(namespace)), func() error {
 		entry := netlink.Neigh{LinkIndex: index, Family: unix.AF_BRIDGE, Flags: netlink.NTF_SELF, HardwareAddr: f.MAC, IP: f.Host.AsSlice()}
@@ -240,8 +244,9 @@ func (k *Kernel) deleteFDBEntry(index int, tunnel string, f plan.FDBEntry, names
 	})
 }
 
-// ReadsVNI reports whether iptables can match on a VXLAN packet's network identifier (VNI), which requires the u32
-// module. It tests that once, in a temporary network namespace. If the result is false, set plan.Host.NoVNIMatch.
+// CanMatchVNI reports whether iptables can match on a VXLAN packet's network identifier (VNI), which requires the
+// kernel module u32. It tests that once, in a temporary network namespace. If the result is false, the caller must set
+// plan.Host.NoVNIMatch, so that the plan has no such rules.
 var ReadsVNI = sync.OnceValue(func() bool {
 	return netns.OnThread(func() error {
 		if err := unix.Unshare(unix.CLONE_NEWNET); err != nil {

@@ -15,9 +15,10 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// Update makes the kernel match the plan as Apply does, but writes only the differences from the previous plan. It
-// assumes that the objects of the previous plan still exist, so its cost depends on the size of the change. If a step
-// finds an unexpected state, Update checks that whole VPC. Other outside changes remain until the next Apply.
+// Update makes the kernel's network state match the plan d. Unlike Apply, which reads and checks everything, it writes
+// only the differences from the previous plan. It assumes that the objects of the previous plan still exist, so its
+// cost depends on the size of the change. If a step finds an unexpected state, Update checks that whole VPC. Other
+// changes by outside programs remain until the next Apply.
 //
 // Update does not close the connections that are no longer allowed. Call EndRevoked for that.
 func (k *Kernel) Update(ctx context.Context, d plan.Desired) error {
@@ -86,7 +87,8 @@ func (k *Kernel) updateNamespaces(ctx context.Context, before plan.HostNamespace
 	return fullCheck, errors.Join(errs...)
 }
 
-// objectNames returns the names of the namespaces and host links that removeOrphans keeps. Ports are not included.
+// objectNames returns the names of the namespaces, and of the host's devices, that the plan wants to exist. The guests'
+// tap devices are not included. If the list changes, removeOrphans may have something to delete.
 func objectNames(d plan.Desired) []string {
 	names := slices.Concat(d.Keep, d.Host.KeepLinks, d.MirrorNamespaces())
 	for _, n := range d.Namespaces {
@@ -102,7 +104,7 @@ func objectNames(d plan.Desired) []string {
 }
 
 // sameHostSetup reports whether two plans for the host's namespace are equal, ignoring the parts that Update handles
-// separately: firewall rules, KeepLinks, and routes through links.
+// separately: firewall rules, routes through devices, and the list of devices to leave unchanged (KeepLinks).
 func sameHostSetup(a, b plan.HostNamespace) bool {
 	lasting := func(r plan.HostNamespace) plan.HostNamespace {
 		r.Tables, r.Jumps, r.KeepLinks = nil, nil, nil
@@ -122,7 +124,7 @@ func filterSlice[T any](list []T, keep func(T) bool) (out []T) {
 	return out
 }
 
-// sameVeth reports whether both plans have the same veth pair between the host and a namespace.
+// sameVeth reports whether both plans have the same veth pair (virtual cable) between the host and a namespace.
 func sameVeth(a, b plan.HostNamespace, namespace string) bool {
 	of := func(r plan.HostNamespace) (l plan.Link) {
 		if i := slices.IndexFunc(r.Links, func(l plan.Link) bool { return l.PeerIn == namespace }); i >= 0 {
@@ -133,18 +135,20 @@ func sameVeth(a, b plan.HostNamespace, namespace string) bool {
 	return reflect.DeepEqual(of(a), of(b))
 }
 
-// canAmendVPC reports whether two plans of a VPC differ only in ways that amendVPC supports: set members, firewall
-// rules, neighbours, routes, and added or removed ports.
+// canAmendVPC reports whether two plans of a VPC differ only in ways that amendVPC supports: ipset members, firewall
+// rules, neighbour (ARP) entries, routes, and added or removed ports. A port is a guest's network device on a subnet's
+// bridge.
 func canAmendVPC(was, n plan.Namespace) bool {
 	return reflect.DeepEqual(fixedPart(was), fixedPart(n)) && sameSets(was, n) && samePorts(was, n)
 }
 
-// fixedPart returns a plan without the parts that amendVPC can change. A field that is added to the plan stays in the
-// result, so a change of that field safely causes a full check.
+// fixedPart returns a plan without the parts that amendVPC can change. Any field that is later added to plan.Namespace
+// stays in the result, so a change of that field safely causes a full check.
 func fixedPart(n plan.Namespace) plan.Namespace {
 	n.Sets, n.Tables, n.BridgeTables, n.Ports, n.Routes, n.VPC = nil, nil, nil, nil, nil, plan.VPC{}
-	n.Guard6 = nil // its bridges change only together with Addresses
-	// The plan lists the links to other namespaces only through their neighbour entries, so keep those entries.
+	n.Guard6 = nil // amendVPC updates these IPv6 rules; it cannot change their list of bridges, but then Addresses differs too
+	// amendVPC cannot add or remove a link to the host or to a peered VPC. The plan shows such a link only by its
+	// neighbour entries, so keep those entries.
 	n.Neighbours = filterSlice(n.Neighbours, func(nb plan.Neighbour) bool { return nb.Link == plan.GatewayLink || peerLink.MatchString(nb.Link) })
 	n.Tunnels = slices.Clone(n.Tunnels)
 	for i := range n.Tunnels {
@@ -153,7 +157,7 @@ func fixedPart(n plan.Namespace) plan.Namespace {
 	return n
 }
 
-// sameSets reports whether the ipsets that are in both plans have kept their type and range.
+// sameSetTypes reports whether the ipsets that are in both plans have kept their type and address range.
 func sameSets(was, n plan.Namespace) bool {
 	kinds := map[string]plan.Set{}
 	for _, s := range was.Sets {
@@ -165,7 +169,7 @@ func sameSets(was, n plan.Namespace) bool {
 	})
 }
 
-// samePorts reports whether the ports that are in both plans are unchanged.
+// commonPortsUnchanged reports whether the guests' bridge ports that are in both plans are the same in both.
 func samePorts(was, n plan.Namespace) bool {
 	gone, added := diffLists(was.Ports, n.Ports, samePort, portName)
 	for _, p := range added {
@@ -180,11 +184,12 @@ func samePort(a, b plan.Port) bool { return reflect.DeepEqual(a, b) }
 
 func portName(p plan.Port) string { return p.Name }
 
-// sameNeighbour avoids reflect.DeepEqual, which is too slow for thousands of entries. So does sameFDBEntry.
+// sameNeighbour compares field by field, because reflect.DeepEqual is too slow for thousands of entries.
 func sameNeighbour(a, b plan.Neighbour) bool {
 	return a.Link == b.Link && a.IP == b.IP && bytes.Equal(a.MAC, b.MAC)
 }
 
+// sameFDBEntry reports whether two forwarding entries of a tunnel send the same MAC to the same host and UDP port.
 func sameFDBEntry(a, b plan.FDBEntry) bool {
 	return a.Host == b.Host && a.Port == b.Port && bytes.Equal(a.MAC, b.MAC)
 }
@@ -220,9 +225,10 @@ func diffLists[T any, K comparable](was, want []T, same func(a, b T) bool, key f
 	return gone, added
 }
 
-// amendVPC applies the differences between two complete plans of a VPC.
+// amendVPC applies the differences between the old plan of a VPC (was) and the new plan n. If that may have revoked
+// access, it schedules a check of the open connections.
 func (k *Kernel) amendVPC(ctx context.Context, was, n plan.Namespace) error {
-	delete(k.applied, n.VPCID) // until it is applied completely again
+	delete(k.applied, n.VPCID) // if a step fails, the missing entry makes the next Update check the whole VPC
 	return netns.In(n.Name, func() error {
 		ruled, dropped, err := k.amendObjects(ctx, was, n)
 		if err != nil {
@@ -236,9 +242,9 @@ func (k *Kernel) amendVPC(ctx context.Context, was, n plan.Namespace) error {
 	})
 }
 
-// amendObjects applies the differences between two plans of a VPC, in the same order as applyNamespace. Set members are
-// added before the rules and devices that use them, and are removed last. The results report whether rules or routes
-// changed, and whether any set lost a member.
+// amendObjects applies the differences between two plans of a VPC to the ipsets, firewall rules, devices, neighbour
+// entries and routes of the calling thread's namespace. Set members are added before the rules and devices that use
+// them, and are removed last. The results report whether rules or routes changed, and whether any set lost a member.
 func (k *Kernel) amendObjects(ctx context.Context, was, n plan.Namespace) (rulesChanged, membersRemoved bool, err error) {
 	if err := k.addMembers(was, n); err != nil {
 		return false, false, err
@@ -274,6 +280,7 @@ func (k *Kernel) amendObjects(ctx context.Context, was, n plan.Namespace) (rules
 // linkCache caches the devices of one namespace by name.
 type linkCache map[string]netlink.Link
 
+// get returns the device with that name, and asks the kernel only the first time.
 func (l linkCache) get(name string) (netlink.Link, error) {
 	if link := l[name]; link != nil {
 		return link, nil
@@ -286,8 +293,8 @@ func (l linkCache) get(name string) (netlink.Link, error) {
 	return link, nil
 }
 
-// amendPorts removes the devices of ports that have left the plan. A new port needs no work here, because MoveTap
-// brings its tap later.
+// amendPorts deletes the devices of the guests' bridge ports that have left the plan. A new port needs no work here,
+// because MoveTap later moves its device into the namespace.
 func (k *Kernel) amendPorts(was, n plan.Namespace) error {
 	gone, added := diffLists(was.Ports, n.Ports, samePort, portName)
 	for _, p := range added {
@@ -298,7 +305,7 @@ func (k *Kernel) amendPorts(was, n plan.Namespace) error {
 
 	for _, p := range gone {
 		names := []string{p.Name, plan.RateName(p.Shaper), plan.SharedRateName(p.Shaper)}
-		// Keep the rate-limiting devices if another port shares them.
+		// Keep the devices that limit the guest's bandwidth if another of its ports still uses them.
 		if slices.ContainsFunc(n.Ports, func(o plan.Port) bool { return o.Shaper == p.Shaper }) {
 			names = names[:1]
 		}
@@ -319,10 +326,11 @@ func (k *Kernel) amendPorts(was, n plan.Namespace) error {
 	return nil
 }
 
-// removeHostTaps deletes the taps whose ports left the plan before MoveTap took them out of the host's namespace.
+// removeHostTaps deletes the tap devices (the host's ends of guests' network cards) that have left the plan while they
+// were still in the host's namespace. A tap is created there, and stays until MoveTap moves it to its VPC.
 func (k *Kernel) removeHostTaps(before, d plan.Desired) error {
 	if len(d.Keep) > 0 {
-		return nil // a tap may belong to a VPC that must be left unchanged
+		return nil // the tap may now belong to a VPC whose configuration is invalid, and such a VPC must be left unchanged
 	}
 
 	for _, n := range d.Namespaces {
@@ -354,7 +362,7 @@ func (k *Kernel) removeHostTaps(before, d plan.Desired) error {
 
 // amendNeighbours applies the changes to the permanent neighbour entries, which map IP addresses to MAC addresses.
 func (k *Kernel) amendNeighbours(links linkCache, was, n plan.Namespace) error {
-	type place struct {
+	type place struct { // identifies a neighbour entry, whatever its MAC
 		link string
 		ip   netip.Addr
 	}
@@ -391,7 +399,7 @@ func (k *Kernel) amendNeighbours(links linkCache, was, n plan.Namespace) error {
 // amendRoutes applies the changes to the routes of the calling thread's namespace. namespace is its name, or "" for the
 // host.
 func (k *Kernel) amendRoutes(was, want []plan.Route, namespace string) error {
-	type place struct {
+	type place struct { // identifies a route, whatever its next hop
 		to    netip.Prefix
 		table int
 	}
@@ -451,7 +459,8 @@ func (k *Kernel) amendTunnel(links linkCache, was, t plan.Tunnel, namespace stri
 	}
 	index := link.Attrs().Index
 
-	// A MAC that is in both lists has moved, and needs only its new host. The MACs that stay in this map were removed.
+	// moved starts with the MACs in gone. A MAC that is also in added has moved to another host: only its tunnel entry
+	// changes, and it leaves the map. The MACs that remain in the map have been removed, so their entries are deleted.
 	moved := map[string]bool{}
 	for _, f := range gone {
 		moved[mac(f)] = true

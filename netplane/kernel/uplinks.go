@@ -13,9 +13,8 @@ import (
 	"github.com/micacloud/mica/netplane/kernel/internal/nlmsg"
 )
 
-// Uplinks returns the devices of the calling thread's namespace that lead to the internet, and the host's address on
-// the first of them. They are the values for plan.Host's Uplinks and Address. A host without a default route has no
-// uplinks.
+// Uplinks returns the uplinks, which are the devices of the calling thread's namespace that lead to the internet.
+// source is the host's address on the first of them. A host without a default route has no uplinks.
 //
 // If a VPN has taken over the default route, both its device and the physical device are uplinks. The physical device
 // comes first, because it remains when the VPN disconnects.
@@ -75,8 +74,8 @@ func Uplinks() (devices []string, source netip.Addr, err error) {
 // and nothing is sent to it.
 var internetAddress = net.IPv4(192, 0, 2, 1)
 
-// isNoRoute reports whether a route lookup failed because there is no route, or the route is unreachable, prohibit or
-// blackhole.
+// isNoRoute reports whether a route lookup failed because there is no route, or because the route is of a type that
+// discards packets ("unreachable", "prohibit" or "blackhole").
 func isNoRoute(err error) bool {
 	return errors.Is(err, unix.ENETUNREACH) || errors.Is(err, unix.EHOSTUNREACH) || errors.Is(err, unix.EACCES) || errors.Is(err, unix.EINVAL)
 }
@@ -106,6 +105,7 @@ func defaultRoutes() ([]netlink.Route, error) {
 	return out, nil
 }
 
+// mainRoutes returns the IPv4 unicast routes of the main routing table.
 func mainRoutes() ([]netlink.Route, error) {
 	filter := &netlink.Route{Type: unix.RTN_UNICAST, Table: unix.RT_TABLE_MAIN}
 	return nlmsg.Retry(func() ([]netlink.Route, error) {
@@ -113,8 +113,8 @@ func mainRoutes() ([]netlink.Route, error) {
 	})
 }
 
-// LinkOf returns the device whose directly attached network contains an address pool, for plan.Host.PoolLink. It
-// returns an error if there is no such device.
+// LinkOf returns the name of the device whose directly attached network contains the address range pool. It returns an
+// error if there is no such device.
 func LinkOf(pool netip.Prefix) (string, error) {
 	all, err := mainRoutes()
 	if err != nil {

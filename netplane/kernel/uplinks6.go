@@ -19,10 +19,12 @@ var ErrNoIPv6 = errors.New("the kernel has no IPv6; remove ipv6.disable=1 from i
 
 // Uplink6 describes the host's own IPv6 connectivity.
 type Uplink6 struct {
-	// Devices are the devices that lead to the internet, chosen as in Uplinks.
+	// Devices are the names of the uplinks, the devices that lead to the internet. With a VPN, the physical device
+	// comes first and the VPN's device second.
 	Devices []string
-	// Prefix is the current /64 of the device PrefixLink. It is invalid if no uplink has one.
-	Prefix     netip.Prefix
+	// Prefix is the /64 network that the host is currently in. It is invalid if no uplink has one.
+	Prefix netip.Prefix
+	// PrefixLink is the uplink that is attached to Prefix.
 	PrefixLink string
 	// Addresses are the host's own IPv6 addresses, sorted, without the link-local addresses.
 	Addresses []netip.Addr
@@ -73,7 +75,7 @@ func Uplinks6(fallback []string) (out Uplink6, err error) {
 }
 
 // uplinkDevices6 returns the device of the best default route that is not a VPN, and the device that the kernel really
-// uses to reach the internet.
+// uses to reach the internet. If there is neither, it returns the existing devices named in fallback.
 func uplinkDevices6(routes []netlink.Route, fallback []string) (out []*netlink.LinkAttrs, err error) {
 	var defaults []netlink.Route
 	for _, r := range routes {
@@ -89,7 +91,8 @@ func uplinkDevices6(routes []netlink.Route, fallback []string) (out []*netlink.L
 	}
 
 	slices.SortStableFunc(defaults, func(a, b netlink.Route) int { return a.Priority - b.Priority })
-	for _, r := range defaults { // skip a device that has just been deleted
+	for _, r := range defaults {
+		// Skip VPN devices, which are point-to-point, and a device that has just been deleted.
 		if link, err := netlink.LinkByIndex(r.LinkIndex); err == nil && link.Attrs().Flags&(net.FlagPointToPoint|net.FlagLoopback) == 0 {
 			out = append(out, link.Attrs())
 			break
@@ -117,11 +120,12 @@ func uplinkDevices6(routes []netlink.Route, fallback []string) (out []*netlink.L
 	return out, nil
 }
 
-// currentPrefix returns the /64 of a device's newest preferred address, favouring global over private addresses. The
-// kernel lists the newest address first. The newest is right even if the router has rebooted with a new prefix and
-// never withdraws the old prefix.
+// currentPrefix returns the /64 of a device's newest usable address, favouring global over private addresses. The
+// kernel lists the newest address first. Age matters because a router that reboots with a new prefix may never withdraw
+// the old one, whose addresses then still look valid.
 func currentPrefix(device int, addresses []netlink.Addr, routes []netlink.Route) (best netip.Prefix) {
-	// A temporary address says nothing about the age of its prefix.
+	// These flags mark an address that is being retired, is not yet known to be unique, is a duplicate, or is
+	// temporary. Temporary (privacy) addresses are renewed regularly, so a new one does not mean a new prefix.
 	const unusable = unix.IFA_F_DEPRECATED | unix.IFA_F_TENTATIVE | unix.IFA_F_DADFAILED | unix.IFA_F_TEMPORARY
 	for _, a := range addresses {
 		ip, ok := netip.AddrFromSlice(a.IP)
@@ -129,7 +133,8 @@ func currentPrefix(device int, addresses []netlink.Addr, routes []netlink.Route)
 			continue
 		}
 
-		// Check the routes instead of the address's prefix length, because an address from DHCPv6 is a /128.
+		// A route without a gateway shows that the /64 is directly attached. The address's own prefix length does not,
+		// because an address from DHCPv6 is a /128.
 		p := netip.PrefixFrom(ip, 64).Masked()
 		onLink := slices.ContainsFunc(routes, func(r netlink.Route) bool {
 			return r.LinkIndex == device && len(r.Gw) == 0 && r.Dst != nil && prefixOf(r.Dst) == p

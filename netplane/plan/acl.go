@@ -6,8 +6,9 @@ import (
 	"slices"
 )
 
-// chainACL applies the network ACLs to packets that enter or leave a subnet. ACLs are stateless, so this chain runs
-// before the rule that accepts established connections.
+// chainACL is the iptables chain that applies the network ACLs, a subnet's allow and deny lists, to packets that enter
+// or leave the subnet. ACLs are stateless: they check replies too. This chain therefore runs before the rule that
+// accepts established connections.
 const chainACL = "acl"
 
 // allowsAll reports whether the ACL allows all traffic in both directions, and therefore needs no rules.
@@ -27,7 +28,7 @@ func (v VPC) acl(s Subnet) (ACL, bool) {
 	return v.ACLs[i], true
 }
 
-// aclChainsOf returns the names of the ACL chains that apply to the subnets of some bridges.
+// aclChainsOf returns the names of the inbound and outbound ACL chains of the subnets whose bridge is named in bridges.
 func (v VPC) aclChainsOf(bridges []string) (names []string) {
 	for _, s := range v.Subnets {
 		if a, ok := v.acl(s); ok && slices.Contains(bridges, BridgeName(s.ID)) && !slices.Contains(names, a.ID+"-in") {
@@ -37,12 +38,13 @@ func (v VPC) aclChainsOf(bridges []string) (names []string) {
 	return names
 }
 
-// aclChains returns the chain that selects the ACLs of a packet, and their chains. An ACL that allows everything has none.
+// aclChains returns chainACL, which selects the ACLs for a packet, followed by an inbound and an outbound chain for
+// each ACL. An ACL that allows everything gets no chains.
 //
-// The host that routes a packet checks the outbound ACL. The inbound ACL is usually left to the destination's host, so
-// that its flow logs show a rejection. That host recognizes a routed packet by the router's source MAC. It skips
-// packets with a source address in the same subnet, because IPv6 and the packets of service namespaces are routed even
-// within a subnet.
+// The sender's host routes a packet, and checks the outbound ACL. The inbound ACL is usually left to the destination's
+// host, so that the destination's flow log shows a rejection. There, a packet counts as entering the subnet if it has
+// the source MAC of the VPC's built-in router, and a source address outside the subnet. The MAC is not enough, because
+// IPv6 and the packets of services such as load balancers are routed even within a subnet.
 func (n *namespaceBuilder) aclChains() []Chain {
 	find := Chain{Name: chainACL}
 	used := map[string]bool{}
@@ -56,8 +58,10 @@ func (n *namespaceBuilder) aclChains() []Chain {
 		used[a.ID] = true
 		br, block := BridgeName(s.ID), s.CIDR.Masked()
 
-		// A router is a guest that forwards packets for others, so its packets' source addresses do not show where they
-		// came from. Only the host that routes such a packet knows whether it enters the subnet.
+		// hasRouter means that a guest in the subnet forwards packets for others. Source addresses then do not show
+		// where packets came from, and only the host that routes a packet knows whether it enters the subnet. That host
+		// checks the inbound ACL. The destination's host checks it too, until all hosts are recent enough
+		// (ACLsAtSource).
 		atSource := n.vpc.hasRouter(s)
 		if n.hasOverlay(s) && !(atSource && n.host.ACLsAtSource) {
 			// Check the packets that another host has routed into the subnet.
@@ -73,7 +77,7 @@ func (n *namespaceBuilder) aclChains() []Chain {
 			continue
 		}
 		routed = append(routed, fmt.Sprintf("-o %s -m set ! --match-set %s dst -j %s-in", br, n.family.set(setRemote), a.ID))
-		if n.vpc.hasMiddleboxes() { // a router in another subnet can send from this subnet's addresses
+		if n.vpc.hasMiddleboxes() { // a guest that forwards packets in another subnet can send from this subnet's addresses
 			routed = append(routed, fmt.Sprintf("-s %s -o %s -j %s-in", block, br, a.ID))
 		}
 		for _, gateway := range n.unchecked() {
@@ -101,9 +105,9 @@ func (n *namespaceBuilder) aclChains() []Chain {
 	return out
 }
 
-// aclRules compiles an ACL's inbound or outbound entries. An allowed packet returns to the caller, because security
-// groups must still check it. An invalid entry ends the list, because later entries could allow traffic that it was
-// meant to deny.
+// aclRules converts an ACL's inbound or outbound entries to iptables rules. An allowed packet returns to the calling
+// chain, because security groups must still check it. An invalid entry ends the list, because later entries could allow
+// traffic that it was meant to deny.
 func (n *namespaceBuilder) aclRules(id string, entries []ACLEntry, ingress bool) []string {
 	var out []string
 	for _, e := range entries {

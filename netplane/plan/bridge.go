@@ -2,10 +2,12 @@ package plan
 
 import "fmt"
 
-// bridgeTables returns the ebtables rules, which filter Ethernet frames as they enter a bridge.
+// bridgeTables returns the ebtables rules, which filter Ethernet frames as they enter a subnet's bridge (a virtual
+// switch).
 //
-// No ARP packet from a guest is ever delivered, so guests cannot spoof ARP. These rules answer requests for the router
-// and service addresses. The bridge answers requests for other guests from its neighbour table (proxy ARP).
+// No ARP packet from a guest is ever delivered, so guests cannot spoof ARP. These rules answer the requests for the
+// addresses of the VPC's router and of services such as DNS. The bridge itself answers the requests for other guests'
+// addresses, from a table that Mica fills (proxy ARP).
 func (n *namespaceBuilder) bridgeTables() []Table {
 	arp := []string{}
 	mac := n.routerMAC()
@@ -26,18 +28,19 @@ func (n *namespaceBuilder) bridgeTables() []Table {
 
 	// A guest may send only ARP and IP. The IP packets are checked later.
 	guest := []string{"-p ARP -j arp", "-p IPv4 -j RETURN"}
-	if len(n.vpc.CIDRs6) > 0 { // Guard6 checks IPv6 frames
+	if len(n.vpc.CIDRs6) > 0 { // separate nftables rules (Guard6) check the IPv6 frames
 		guest = append(guest, "-p IPv6 -j RETURN")
 		if n.usesOverlay() {
-			// IPv6 for a guest must be accepted before the rule below drops everything but IPv4 from tunnels.
+			// Accept IPv6 frames that arrive for a guest through a tunnel from another host (vx-+). A later rule drops
+			// everything but IPv4 from tunnels.
 			pre = append(pre, fmt.Sprintf("-p IPv6 -d ! %s -i vx-+ -j ACCEPT", mac))
 		}
 	}
-	guest = append(guest, "-j DROP") // VLAN tags, 802.2, STP, LLDP and the rest
+	guest = append(guest, "-j DROP") // all other frames, such as those with VLAN tags or of switch protocols (STP, LLDP)
 
 	if n.usesOverlay() {
-		// The sending host has already routed the packet, so a frame from a tunnel must be addressed to a guest and not
-		// to the router.
+		// A frame from a tunnel must be addressed to a guest and not to the router, because the sending host has
+		// already routed the packet.
 		pre = append(pre, "-p ! IPv4 -i vx-+ -j DROP", fmt.Sprintf("-d %s -i vx-+ -j DROP", mac))
 	}
 
@@ -50,7 +53,8 @@ func (n *namespaceBuilder) bridgeTables() []Table {
 			{Name: chainGuest, Policy: "RETURN", Rules: guest},
 		}},
 		{Name: "filter", Chains: []Chain{
-			// Drop ARP requests before they reach the namespace (INPUT) or another guest (FORWARD).
+			// The bridge has answered the ARP requests by now. Drop them before they reach the namespace's own IP stack
+			// (INPUT) or another guest (FORWARD).
 			{Name: "INPUT", Policy: "ACCEPT", Rules: []string{"-p ARP -j DROP"}},
 			{Name: "FORWARD", Policy: "ACCEPT", Rules: []string{"-p ARP -j DROP"}},
 			{Name: "OUTPUT", Policy: "ACCEPT"},

@@ -8,9 +8,9 @@ import (
 	"slices"
 )
 
-// check validates the VPC, and returns an error if its namespace cannot be built safely. Invalid parts whose omission
-// allows no extra traffic are only removed, with a warning. seen holds the names and addresses that must be unique on
-// the whole host.
+// check validates the VPC, and returns an error if its network namespace cannot be built safely. If leaving out an
+// invalid item allows no extra traffic, check only removes the item and records a warning. seen collects the names and
+// addresses that must be unique on the whole host.
 func (n *namespaceBuilder) check(seen claims) error {
 	v := n.vpc
 	if !isID(v.ID) {
@@ -54,6 +54,8 @@ func (n *namespaceBuilder) check(seen claims) error {
 	return errors.Join(errs...)
 }
 
+// checkSubnet validates a subnet's ID, IPv4 block and router address. It reserves the name of the subnet's bridge in
+// local, the names in use in the VPC.
 func (n *namespaceBuilder) checkSubnet(s Subnet, local claims) error {
 	switch {
 	case !isID(s.ID):
@@ -74,6 +76,8 @@ func (n *namespaceBuilder) checkSubnet(s Subnet, local claims) error {
 	return local.take("bridge", BridgeName(s.ID), s.ID)
 }
 
+// checkInterface validates a network interface on this host. It reserves the interface's MAC and private addresses in
+// local (unique in the VPC), and its device name and public addresses in seen (unique on the host).
 func (n *namespaceBuilder) checkInterface(i Interface, local, seen claims) error {
 	s, ok := n.vpc.subnet(i.SubnetID)
 	switch {
@@ -110,8 +114,8 @@ func (n *namespaceBuilder) checkInterface(i Interface, local, seen claims) error
 	return errors.Join(errs...)
 }
 
-// checkLists removes prefix lists and ACLs whose ID is invalid or a duplicate. Rules that refer to a missing prefix
-// list match nothing.
+// checkLists removes the prefix lists (named lists of CIDR blocks) and network ACLs whose ID is invalid or a duplicate.
+// That is safe for a prefix list, because rules that refer to a missing list match nothing.
 func (n *namespaceBuilder) checkLists(local claims) {
 	n.vpc.PrefixLists = slices.DeleteFunc(n.vpc.PrefixLists, func(l PrefixList) bool {
 		bad := !isID(l.ID) || local.take("prefix list", l.ID, l.ID) != nil
@@ -130,8 +134,9 @@ func (n *namespaceBuilder) checkLists(local claims) {
 	})
 }
 
-// checkRemotes validates the subnets' VXLAN identifiers, and removes invalid interfaces of other hosts. Those are not
-// an error, because another host's bad record must not take this host's network down.
+// checkRemotes validates the identifiers (VNIs) of the subnets' tunnels to other hosts. It also removes the invalid
+// entries of Remotes, the VPC's interfaces on other hosts. Such an entry causes only a warning, because bad data about
+// another host must not take this host's network down.
 func (n *namespaceBuilder) checkRemotes(local, seen claims) error {
 	var errs []error
 	for _, s := range n.vpc.Subnets {
@@ -154,7 +159,7 @@ func (n *namespaceBuilder) checkRemotes(local, seen claims) error {
 		case r.Host == n.host.Underlay:
 			n.warn("%s is skipped: it is listed as remote, but with this host's address", r.ID)
 		case local.takeAll("address", r.Addresses(), r.ID) != nil || local.take("MAC", r.MAC.String(), r.ID) != nil:
-			// Possible while an interface moves between hosts.
+			// An interface that is moving between hosts can be listed twice.
 			n.warn("%s on another host is skipped: it has the address or MAC of another interface", r.ID)
 		default:
 			kept = append(kept, r)
@@ -170,7 +175,7 @@ func (n *namespaceBuilder) checkRemotes(local, seen claims) error {
 	return errors.Join(errs...)
 }
 
-// inSubnet reports whether all addresses are in the subnet and none is the router's.
+// inSubnet reports whether all addresses are in the subnet, and none is the address of the subnet's router.
 func inSubnet(s Subnet, list []netip.Addr) bool {
 	return !slices.ContainsFunc(list, func(a netip.Addr) bool { return !s.CIDR.Contains(a) || a == s.Router })
 }

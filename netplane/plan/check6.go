@@ -20,13 +20,13 @@ func (n *namespaceBuilder) checkIPv6() {
 	}
 
 	owners := map[netip.Prefix]string{}
-	// claim assigns p to an interface and reports whether it could. It fails if p is invalid, or if another interface
-	// has p or the delegated prefix that contains p.
+	// claim assigns p, an address or a prefix, to the interface id, and reports whether it could. It fails if p is
+	// invalid, is already assigned, or lies in a prefix that another interface has.
 	claim := func(id, subnet string, p netip.Prefix, wellFormed bool) bool {
 		block := blocks[subnet]
 		around, _ := p.Addr().Prefix(DelegatedBits)
 		switch {
-		case len(v.CIDRs6) == 0: // no warning: either the VPC's blocks were just removed, or checkBlock6 has warned
+		case len(v.CIDRs6) == 0: // the VPC has no usable IPv6 block; if it had an unusable one, checkBlock6 has already warned
 		case !wellFormed || !block.Contains(p.Addr()) || p.Contains(block.Addr()) || p.Contains(router6(block)):
 			n.warn("%s: %v is skipped: it is not a valid guest address or prefix in the IPv6 block of %s", id, p, subnet)
 		case owners[p] != "" || (owners[around] != "" && owners[around] != id):
@@ -73,6 +73,8 @@ func (n *namespaceBuilder) checkBlock6(c netip.Prefix) bool {
 	return false
 }
 
+// isBlock6 reports whether c can be the IPv6 block of a VPC or a subnet. Services6 is reserved for services such as
+// DNS.
 func isBlock6(c netip.Prefix) bool {
 	a := c.Addr()
 	return c.IsValid() && a.Is6() && !a.Is4In6() && a.IsGlobalUnicast() && c.Bits() >= 32 && c.Bits() <= 64 && !c.Overlaps(Services6)

@@ -8,27 +8,31 @@ import (
 )
 
 const (
-	// VPNDevice is the tun device through which a VPN server's process exchanges decrypted packets with the kernel.
+	// VPNDevice is the tun device, a virtual network device through which a VPN server's process exchanges decrypted
+	// packets with the kernel.
 	VPNDevice = "tun0"
-	// VPNMTU is the MTU of VPNDevice and of the server's link to the host. Neither link needs room for a VXLAN header.
+	// VPNMTU is the MTU of VPNDevice and of the server's link to the host. It is Ethernet's full MTU, because packets
+	// on these links are not wrapped for a tunnel between hosts.
 	VPNMTU = 1500
 
 	vpnRouteTable   = 100          // the routing table for packets from VPN clients
-	chainAuthorized = "authorized" // accepts the destinations that clients may reach
+	chainAuthorized = "authorized" // the iptables chain that accepts the destinations that clients may reach
 )
 
-// VPNServer is the part of a ServiceNamespace that only a Client VPN server has. Clients arrive over a separate link
-// from the host. The VPC therefore needs no internet gateway, and its security groups and ACLs see only the decrypted
-// traffic.
+// VPNServer holds the extra settings for the network namespace of a Client VPN server, through which remote users reach
+// a VPC. The clients' encrypted packets arrive over a separate link from the host; inside the namespace, its device is
+// named GatewayLink. The VPC therefore needs no internet gateway, and its security groups and ACLs see only the
+// decrypted traffic.
 type VPNServer struct {
-	HostLink  Link         // the host's end of that link; the server's end is GatewayLink
-	Neighbour Neighbour    // the neighbour entry for the host, on GatewayLink
+	HostLink  Link         // the host's end of the link to the server
+	Neighbour Neighbour    // the server's fixed ARP entry for the host, on GatewayLink
 	Public    netip.Prefix // the address that clients connect to, on GatewayLink
-	Tunnel    netip.Prefix // the server's address in the clients' block, on VPNDevice
-	// Routes replace ServiceNamespace.Route. The main table leads to the host. Rule sends the clients' packets to a
-	// second table, which leads into the VPC.
+	Tunnel    netip.Prefix // the server's own address in the range that clients get theirs from, on VPNDevice
+	// Routes are the namespace's two default routes, used instead of ServiceNamespace.Route. The route in the main
+	// table leads to the host, and the route in vpnRouteTable leads into the VPC.
 	Routes []Route
-	Rule   RoutingRule
+	// Rule selects vpnRouteTable for the clients' decrypted packets.
+	Rule RoutingRule
 	// Allowed are the destinations that clients can reach.
 	Allowed []netip.Prefix
 }
@@ -53,8 +57,8 @@ func (n *namespaceBuilder) addVPNs(root *HostNamespace) {
 	}
 }
 
-// addVPN plans one server's firewall and its link to the host, and makes the host route the server's public address to
-// it.
+// addVPN adds to b, the namespace of the VPN server with the interface i, its firewall and its link to the host. It
+// adds to root, the host's namespace, the route to the server's public address.
 func (n *namespaceBuilder) addVPN(b *ServiceNamespace, i Interface, root *HostNamespace) {
 	v, name := i.ClientVPN, GatewayName(n.host.Prefix, i.ID)
 	outer, inner := derivedMAC(n.host.Prefix, i.ID, "host"), derivedMAC(n.host.Prefix, i.ID, "gateway")
@@ -79,8 +83,9 @@ func (n *namespaceBuilder) addVPN(b *ServiceNamespace, i Interface, root *HostNa
 }
 
 // vpnTables returns the firewall of a VPN server. It checks every packet of a client's connection against the allowed
-// destinations, in both directions, so revoking a rule also stops open connections. The server's process can only
-// answer its clients.
+// destinations, in both directions, so removing a destination also stops open connections. The server's process cannot
+// open connections; it can only answer its clients. In the rules, "gw" is the link to the host, and "eth0" the link to
+// the VPC.
 func vpnTables(i Interface, allowed []netip.Prefix) []Table {
 	v, protocol := i.ClientVPN, "udp"
 	if v.TCP {
@@ -101,7 +106,7 @@ func vpnTables(i Interface, allowed []netip.Prefix) []Table {
 				fmt.Sprintf("-d %s/32 -i gw -p %s -m %[2]s --dport %d -j ACCEPT", v.Address, protocol, v.Port),
 				"-i gw -m conntrack --ctstate RELATED -j ACCEPT",
 			}},
-			// Clients must not reach link-local services, such as metadata, or each other.
+			// Clients must reach neither each other nor link-local addresses, such as the instance metadata service.
 			{Name: "FORWARD", Policy: "DROP", Rules: []string{
 				"-m conntrack --ctstate INVALID -j DROP",
 				fmt.Sprintf("-d %s -j DROP", linkLocal),
@@ -111,7 +116,8 @@ func vpnTables(i Interface, allowed []netip.Prefix) []Table {
 			}},
 			{Name: "OUTPUT", Policy: "DROP", Rules: []string{
 				fmt.Sprintf("-o gw -p %s -m %[1]s --sport %d -m conntrack --ctdir REPLY -j ACCEPT", protocol, v.Port),
-				fmt.Sprintf("-o %s -p icmp -m conntrack --ctstate RELATED -j ACCEPT", VPNDevice), // for path MTU discovery
+				// ICMP errors, which tell a client that its packet was too big.
+				fmt.Sprintf("-o %s -p icmp -m conntrack --ctstate RELATED -j ACCEPT", VPNDevice),
 			}},
 			authorized,
 		}},
@@ -119,7 +125,8 @@ func vpnTables(i Interface, allowed []netip.Prefix) []Table {
 			{Name: "PREROUTING", Policy: "ACCEPT"},
 			{Name: "INPUT", Policy: "ACCEPT"},
 			{Name: "OUTPUT", Policy: "ACCEPT"},
-			// The VPC has no route to the clients' addresses, so their packets get the interface's address.
+			// The VPC has no route to the clients' addresses, so replace their source with the server's own address in
+			// the VPC.
 			{Name: "POSTROUTING", Policy: "ACCEPT", Rules: []string{fmt.Sprintf("-o eth0 -j SNAT --to-source %s", i.PrivateIP)}},
 		}},
 	}
@@ -153,10 +160,12 @@ func vpnLinks(prefix string, v VPC) (names []string) {
 	return names
 }
 
-// LeadsToVPNServer reports whether a link of the host leads to a VPN server. Such a link is created together with the
-// server's namespace.
+// LeadsToVPNServer reports whether a link of the host leads to a VPN server instead of a VPC. A server's namespace is
+// named after its network interface (eni-...), and a VPC's is not.
 func (l Link) LeadsToVPNServer() bool { return strings.Contains(l.PeerIn, "-eni-") }
 
+// write prints the devices, addresses, routes and neighbour entries of x, the server's namespace, for the plan's text
+// form.
 func (v *VPNServer) write(b *strings.Builder, x ServiceNamespace) {
 	addresses := []Address{{x.Link.Name, x.Address}, {GatewayLink, v.Public}, {VPNDevice, v.Tunnel}}
 	writeLinks(b, []Link{x.Link}, addresses, v.Routes, []Neighbour{x.Router, v.Neighbour})

@@ -7,9 +7,10 @@ import (
 	"slices"
 )
 
-// This file supports incremental updates. A partial plan is built from everything on this host, but from only some of
-// the remote interfaces and security group members. Two partial plans of the same selection, from before and after a
-// change, differ by exactly that change. Building them takes a time that does not grow with the VPC.
+// This file supports incremental updates. A partial plan is built from all network interfaces on this host, but from
+// only a selection of the interfaces on other hosts and of the security groups' members. Two partial plans of the same
+// selection, from before and after a change, differ by exactly that change. The time to build them does not grow with
+// the VPC.
 
 // WithDelta returns the full plan d with the change between two partial plans applied. Its cost grows with the size of
 // the VPCs that changed.
@@ -23,13 +24,14 @@ func (d Desired) WithDelta(before, after Desired) Desired {
 		d.Namespaces[at] = d.Namespaces[at].WithDelta(before.Namespaces[i], n)
 	}
 
-	tables := d.Host.Tables // a partial plan has tunnel rules for only some of the other hosts
+	// Keep the full plan's firewall: a partial plan admits tunnel packets only from the hosts in its selection.
+	tables := d.Host.Tables
 	d.Host = after.Host
 	d.Host.Tables = tables
 	return d
 }
 
-// WithDelta returns the full plan of one VPC with the change between two partial plans applied.
+// WithDelta returns n, the full plan of one VPC, with the change from the partial plan oldPart to newPart applied.
 func (n Namespace) WithDelta(oldPart, newPart Namespace) Namespace {
 	out := newPart
 	out.Sets = slices.Clone(newPart.Sets)
@@ -38,7 +40,7 @@ func (n Namespace) WithDelta(oldPart, newPart Namespace) Namespace {
 	}
 
 	out.Neighbours = applyDelta(n.Neighbours, oldPart.Neighbours, newPart.Neighbours, Neighbour.key)
-	if newPart.Guard6 != nil { // each delegated IPv6 prefix has a route, so a partial plan lacks some routes
+	if newPart.Guard6 != nil { // the VPC has IPv6, where remote interfaces can have routes, so a partial plan lacks some routes
 		out.Routes = applyDelta(n.Routes, oldPart.Routes, newPart.Routes, Route.key)
 	}
 
@@ -57,8 +59,8 @@ func (n Namespace) WithDelta(oldPart, newPart Namespace) Namespace {
 	return out
 }
 
-// applyDelta updates the full list all. It removes the entries that are only in before, and adds or replaces the
-// entries that are in after. key identifies an entry.
+// applyDelta returns the full list, all, with the change between two partial lists applied. It removes the entries that
+// are in before but not in after, and adds or replaces the entries that are in after. key identifies an entry.
 func applyDelta[T any, K comparable](all, before, after []T, key func(T) K) []T {
 	if len(before)+len(after) == 0 || reflect.DeepEqual(before, after) { // most lists are not part of a change
 		return all
@@ -91,19 +93,22 @@ func applyDelta[T any, K comparable](all, before, after []T, key func(T) K) []T 
 	return out
 }
 
-// These keys identify an entry within its list.
+// Map keys for applyDelta.
 type (
+	// memberKey identifies a member of an ipset, whatever its MAC.
 	memberKey struct {
 		ip   netip.Addr
-		bits int
+		bits int // the prefix length, in a set of networks
 	}
+	// neighbourKey identifies a neighbour (ARP) entry, whatever its MAC.
 	neighbourKey struct {
-		link string
+		link string // the device's name
 		ip   netip.Addr
 	}
+	// routeKey identifies a route, whatever its next hop.
 	routeKey struct {
-		to    netip.Prefix
-		table int
+		to    netip.Prefix // the destination
+		table int          // the routing table's number
 	}
 )
 
@@ -112,6 +117,7 @@ func (n Neighbour) key() neighbourKey { return neighbourKey{n.Link, n.IP} }
 func (r Route) key() routeKey         { return routeKey{r.To, r.Table} }
 func (f FDBEntry) key() string        { return string(f.MAC) }
 
+// membersOf returns the members of the ipset with that name, or nil if n has no such set.
 func membersOf(n Namespace, set string) []Member {
 	if i := slices.IndexFunc(n.Sets, func(s Set) bool { return s.Name == set }); i >= 0 {
 		return n.Sets[i].Members
@@ -119,6 +125,7 @@ func membersOf(n Namespace, set string) []Member {
 	return nil
 }
 
+// entriesOf returns the forwarding entries (MAC to host) of the tunnel with that name, or nil if n has no such tunnel.
 func entriesOf(n Namespace, tunnel string) []FDBEntry {
 	if i := slices.IndexFunc(n.Tunnels, func(t Tunnel) bool { return t.Name == tunnel }); i >= 0 {
 		return n.Tunnels[i].Entries
@@ -126,6 +133,7 @@ func entriesOf(n Namespace, tunnel string) []FDBEntry {
 	return nil
 }
 
+// group returns the security group with that ID, or the zero Group.
 func (v VPC) group(id string) Group {
 	if i := slices.IndexFunc(v.Groups, func(g Group) bool { return g.ID == id }); i >= 0 {
 		return v.Groups[i]
@@ -133,9 +141,9 @@ func (v VPC) group(id string) Group {
 	return Group{}
 }
 
-// SameShape reports whether two partial plans are enough to apply a change. That holds if only individual members,
-// neighbours, routes or interfaces changed. It does not hold for a change that also affects members outside the
-// selection, such as a new security group rule.
+// CanApplyDelta reports whether two partial plans are enough to apply a change. That holds if only individual set
+// members, neighbour entries, routes or interfaces changed. It does not hold for a change that also affects interfaces
+// that the partial plans leave out, such as a new security group rule.
 func SameShape(before, after Desired) bool {
 	return len(before.Keep)+len(after.Keep) == 0 && slices.Equal(before.Warnings, after.Warnings) &&
 		reflect.DeepEqual(before.Services, after.Services) && reflect.DeepEqual(before.Peers, after.Peers) &&
@@ -147,20 +155,23 @@ func SameShape(before, after Desired) bool {
 		})
 }
 
+// sameSharedSettings reports whether two versions of a VPC agree in the settings that affect many interfaces at once,
+// such as address blocks, peerings and security group rules.
 func (v VPC) sameShape(o VPC) bool {
 	peered := slices.ContainsFunc(v.Groups, func(g Group) bool { return g.VPC != "" && g.VPC != v.ID })
 	sameBlock6 := func(a, b Subnet) bool { return a.CIDR6 == b.CIDR6 }
 	return slices.Equal(v.CIDRs6, o.CIDRs6) && (len(v.CIDRs6) == 0 || slices.EqualFunc(v.Subnets, o.Subnets, sameBlock6)) &&
 		slices.Equal(v.CIDRs, o.CIDRs) && v.InternetGateway == o.InternetGateway && v.DNS == o.DNS && v.LogFlows == o.LogFlows &&
-		// Routes decide which members of a peered VPC's group count.
+		// A member of a peered VPC's security group is allowed only if the subnets' routes lead to it. With such a
+		// group, the subnets must therefore be unchanged too.
 		reflect.DeepEqual(v.Peerings, o.Peerings) && (!peered || reflect.DeepEqual(v.Subnets, o.Subnets)) &&
 		slices.EqualFunc(v.Groups, o.Groups, func(a, b Group) bool {
 			return a.ID == b.ID && a.VPC == b.VPC && slices.Equal(a.Ingress, b.Ingress) && slices.Equal(a.Egress, b.Egress)
 		})
 }
 
-// Differences describes how two plans differ, with at most one line for each list. It ignores the order of members,
-// neighbours, ports and routes.
+// Differences describes how the plan have differs from want, with at most one line for each list that it compares. It
+// ignores the order of the entries in a list, except for firewall rules.
 func Differences(have, want Desired) []string {
 	var out []string
 	for _, w := range want.Namespaces {
@@ -206,8 +217,8 @@ func Differences(have, want Desired) []string {
 	return out
 }
 
-// describeDifference counts the missing and the extra entries of have, and gives an example of each. It returns "" if
-// both lists have the same entries.
+// describeDifference compares the list have with want. It returns a text that begins with what, counts the missing and
+// the extra entries, and gives an example of each. It returns "" if both lists have the same entries.
 func describeDifference[T any, K comparable](what string, have, want []T, key func(T) K) string {
 	left := make(map[K]T, len(have))
 	for _, v := range have {

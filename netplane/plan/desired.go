@@ -5,16 +5,16 @@ import (
 	"net/netip"
 )
 
-// Desired is the kernel network state that a host should have. It consists of plain values in a fixed order, so equal
-// inputs give equal plans.
+// Desired is the plan: the kernel network state that a host should have. It consists of plain values in a fixed order,
+// so equal inputs give equal plans.
 type Desired struct {
-	Prefix     string      // Host.Prefix, or its default
+	Prefix     string      // the beginning of the names of this Mica installation's namespaces
 	Namespaces []Namespace // one for each VPC, sorted by name
 	Host       HostNamespace
-	Services   []ServiceNamespace // NAT gateways, load balancer nodes and endpoints
-	Peers      []PeerLink         // the links of VPC peerings
-	// Keep names the namespaces that must be left unchanged, because their VPC's input was invalid. A bad record must
-	// not take a running network down.
+	Services   []ServiceNamespace // the namespaces of NAT gateways, load balancers and VPC endpoints
+	Peers      []PeerLink         // the links between the namespaces of peered VPCs
+	// Keep names the namespaces that must be left unchanged, because their VPC's input was invalid. Bad input must not
+	// take a running network down.
 	Keep []string
 	// Warnings say which parts of the input were skipped, and why.
 	Warnings []string
@@ -27,40 +27,42 @@ type Namespace struct {
 	VPCID        string
 	Sysctls      []Sysctl
 	Sets         []Set
-	Tables       []Table // iptables and ip6tables; Mica owns all their chains
-	BridgeTables []Table // ebtables, the firewall for Ethernet frames; Mica owns all its chains
-	Guard6       *Guard6 // nftables rules for IPv6; nil unless the VPC has an IPv6 block
-	Meter        Meter
-	Links        []Link
-	Ports        []Port // the guests' tap devices, which QEMU opens and kernel.MoveTap moves here
-	Tunnels      []Tunnel
+	Tables       []Table  // iptables and ip6tables; Mica owns all their chains
+	BridgeTables []Table  // ebtables, the firewall for Ethernet frames; Mica owns all its chains
+	Guard6       *Guard6  // nftables rules for IPv6; nil unless the VPC has an IPv6 block
+	Meter        Meter    // the traffic to count for usage reports
+	Links        []Link   // the devices other than Ports and Tunnels, such as the subnets' bridges
+	Ports        []Port   // the guests' connections to the bridges
+	Tunnels      []Tunnel // the bridges' connections to other hosts
 	// Addresses, Routes and Neighbours are configured on the devices in Links.
 	Addresses    []Address
 	Routes       []Route
 	RoutingRules []RoutingRule
 	Neighbours   []Neighbour
-	// VPC is the validated input. It is used to check open connections again when rules change (see Allows).
+	// VPC is the validated input from which this plan was built. When rules change, open connections are checked
+	// against it.
 	VPC VPC
 }
 
 // HostNamespace is Mica's part of the host's own network namespace, which it shares with other software.
 type HostNamespace struct {
-	LinkPattern string   // the names of Mica's links begin with this
-	TapPattern  string   // the names of Mica's taps begin with this
-	ChainPrefix string   // the names of Mica's chains begin with this
-	KeepLinks   []string // links of the namespaces in Desired.Keep
+	LinkPattern string   // the beginning of the names of Mica's links to VPCs
+	TapPattern  string   // the beginning of the names of the guests' tap devices
+	ChainPrefix string   // the beginning of the names of Mica's iptables chains
+	KeepLinks   []string // the links to leave unchanged, because they lead to VPCs with invalid input
 	Sysctls     []Sysctl
 	Links       []Link
 	Routes      []Route
 	Neighbours  []Neighbour
-	// ProxyLink is the device on which the host answers ARP requests for its addresses in ProxyPool: see Proxies.
-	// It is empty unless the public pool is a range of a LAN.
+	// ProxyLink is the device on which the host answers ARP requests for its guests' public addresses (proxy ARP). It
+	// is empty unless those addresses are part of a LAN that the host is attached to.
 	ProxyLink string
-	ProxyPool netip.Prefix
-	// Tables has only Mica's own chains. Jumps makes the built-in chains call them.
+	ProxyPool netip.Prefix // the range of the public addresses on that LAN
+	// Tables has Mica's own iptables chains, without the built-in chains.
 	Tables []Table
-	Jumps  []Jump
-	IPv6   HostIPv6
+	// Jumps are the rules that make the built-in chains call Mica's chains.
+	Jumps []Jump
+	IPv6  HostIPv6
 }
 
 // Sysctl is a kernel setting: a file below /proc/sys and its value. If Optional is set, the file need not exist.
@@ -69,45 +71,44 @@ type Sysctl struct {
 	Optional    bool
 }
 
-// The kinds of Link. A bridge is a virtual switch. A veth is a pair of devices that are connected as if by a cable.
+// The values of Link.Kind.
 const (
-	KindBridge   = "bridge"
-	KindVeth     = "veth"
+	KindBridge   = "bridge" // a virtual switch
+	KindVeth     = "veth"   // one of a pair of devices that are connected as if by a cable
 	KindLoopback = "lo"
 )
 
 // Link is a network device.
 type Link struct {
-	Name string
-	Kind string
-	MAC  net.HardwareAddr
-	MTU  int
-	// Peer and PeerMAC describe the other end of a veth. PeerIn is that end's namespace, or "" for the host's.
-	Peer    string
-	PeerMAC net.HardwareAddr
-	PeerIn  string
+	Name    string
+	Kind    string // one of the Kind constants
+	MAC     net.HardwareAddr
+	MTU     int
+	Peer    string           // for a veth, the name of the device at the other end
+	PeerMAC net.HardwareAddr // that device's MAC
+	PeerIn  string           // that device's network namespace, or "" for the host's
 }
 
-// Port is a guest's tap device, attached to a subnet's bridge. A tap is the host's end of a virtual network card, so
-// the checks against forged frames are applied there.
+// Port is a port of a subnet's bridge (a virtual switch) that connects a guest. Its device is a tap, the host's end of
+// the guest's virtual network card. Every frame of the guest enters there, so that is where forged frames are stopped.
 type Port struct {
-	Name              string // tap...
+	Name              string // the name of the tap device
 	Bridge            string
-	MAC               net.HardwareAddr // the guest's, the only one this port may send from
+	MAC               net.HardwareAddr // the guest's MAC, the only source MAC that the port accepts
 	MTU               int
 	ENI               string // the ID of the network interface, eni-...
-	Rate              Rate
-	MACCheckedByRules bool   // firewall rules check the source MAC, because the bridge cannot
-	Shaper            string // the instance or interface ID; ports with the same Shaper share Rate
+	Rate              Rate   // the bandwidth limit
+	MACCheckedByRules bool   // firewall rules check the source MAC, because this kernel's bridges cannot (before Linux 5.18)
+	Shaper            string // the ID of the instance or interface that Rate applies to; its ports share that bandwidth
 	SharesRate        bool   // another port has the same Shaper
-	Mirror            Mirror
+	Mirror            Mirror // where copies of the port's packets go (traffic mirroring)
 }
 
 // Tunnel is the VXLAN device that connects a subnet's bridge to the same subnet's bridges on other hosts. VXLAN wraps
-// Ethernet frames in UDP packets, which the host sends and receives in its own namespace. The device neither learns
-// MACs nor floods frames, so it reaches only the MACs in Entries.
+// Ethernet frames in UDP packets, which the host sends and receives in its own namespace. The device does not learn
+// MACs from traffic and does not broadcast, so it reaches only the MACs in Entries.
 type Tunnel struct {
-	Name    string // vx-...
+	Name    string // the device's name, which begins with "vx-"
 	Bridge  string
 	VNI     int        // the VXLAN network identifier, which tells subnets apart on the wire
 	Local   netip.Addr // this host's address, the source of the UDP packets
@@ -123,22 +124,22 @@ type FDBEntry struct {
 	Port int // that host's UDP port
 }
 
-// Address is an address on a link.
+// Address is an IP address of a network device.
 type Address struct {
-	Link   string
-	Prefix netip.Prefix
+	Link   string       // the device's name
+	Prefix netip.Prefix // the address, with the prefix length of its network
 }
 
 // Route is an IPv4 or IPv6 route. It has no Link if Unreachable, Blackhole or Throw is set.
 type Route struct {
-	To          netip.Prefix
-	Via         netip.Addr // the next hop on Link; invalid if the destination is directly attached
+	To          netip.Prefix // the destination
+	Via         netip.Addr   // the next hop on Link; invalid if the destination is directly attached
 	Link        string
 	Source      netip.Addr // the preferred source address of locally generated packets
 	Unreachable bool       // drop the packet and send an ICMP error
 	Blackhole   bool       // drop the packet silently
-	Throw       bool       // the lookup continues in the main table
-	Table       int        // 0 is the main table
+	Throw       bool       // leave this table, so that the lookup continues in the main table
+	Table       int        // the routing table's number; 0 is the main table
 	Realm       int        // a tag by which firewall rules can recognize the next hop
 }
 
@@ -158,11 +159,11 @@ type Neighbour struct {
 
 // The ipset types that plans use.
 const (
-	SetHashIP      = "hash:ip"
-	SetBitmapIPMAC = "bitmap:ip,mac"
-	SetHashNet     = "hash:net"
-	// SetExpiring is a set whose members expire. Firewall rules and the kernel package add them, so the plan lists
-	// none.
+	SetHashIP      = "hash:ip"       // single addresses
+	SetBitmapIPMAC = "bitmap:ip,mac" // pairs of an address and a MAC, within a fixed address range
+	SetHashNet     = "hash:net"      // networks (CIDR blocks)
+	// SetExpiring holds connections, as two addresses and a port, which expire after a time. They are added at run
+	// time, so the plan lists no members.
 	SetExpiring = "hash:ip,port,ip"
 )
 
@@ -170,21 +171,20 @@ const (
 // the rule.
 type Set struct {
 	Name    string
-	Type    string
+	Type    string       // one of the ipset types above
 	Range   netip.Prefix // the addresses that a SetBitmapIPMAC can hold
 	Members []Member
 	Family  Family
 }
 
-// Member is an entry of a Set. MAC is set only in a SetBitmapIPMAC. In a SetHashNet, Bits is the prefix length, or 0
-// for a single IPv6 address.
+// Member is an entry of a Set.
 type Member struct {
 	IP   netip.Addr
-	MAC  string
-	Bits int
+	MAC  string // set only in a SetBitmapIPMAC
+	Bits int    // in a SetHashNet, the prefix length, or 0 for a single IPv6 address
 }
 
-// Table is a table of iptables, ip6tables or ebtables.
+// Table is a group of firewall chains, such as "filter" or "nat", of iptables, ip6tables or ebtables.
 type Table struct {
 	Name   string
 	Chains []Chain
@@ -195,7 +195,7 @@ type Table struct {
 // "-A chain".
 type Chain struct {
 	Name   string
-	Policy string // what a built-in chain does if no rule decides; "" for other iptables chains
+	Policy string // what a built-in chain does if no rule decides, such as "DROP"; "" for an iptables chain that Mica creates
 	Rules  []string
 }
 

@@ -7,32 +7,34 @@ import (
 	"strconv"
 )
 
-// WireGuardPort is the first of the two UDP ports of a host's WireGuard devices.
+// WireGuardPort is the default for Encryption.Port, the first of the two UDP ports on which a host receives encrypted
+// packets.
 const WireGuardPort = 7447
 
-// Encryption configures how WireGuard encrypts a host's tunnels. Keys are replaced in numbered generations. Each
-// generation has its own WireGuard device, so that a replacement loses no packets. Generation 0 means no encryption,
-// and the zero value encrypts nothing.
+// Encryption configures how WireGuard, the kernel's VPN, encrypts the guests' traffic between hosts. Keys are replaced
+// from time to time, and each set of keys is a numbered generation. Each generation has its own WireGuard device, so
+// that old and new keys can overlap and no packet is lost. Generation 0 means no encryption, and the zero value
+// encrypts nothing.
 type Encryption struct {
 	Underlay netip.Addr // this host's address on the network between the hosts
 	Port     int        // the first of two UDP ports; 0 means WireGuardPort
 	Send     int64      // the generation with which this host sends
 	Accept   []int64    // the generations whose packets this host accepts
-	Probe    int64      // a generation whose devices exchange handshakes although they carry no traffic yet
+	Probe    int64      // a generation that is being tested: its devices exchange handshakes, but carry no traffic yet
 	Peers    []EncryptedPeer
 }
 
 // EncryptedPeer is another host with which this host exchanges encrypted packets.
 type EncryptedPeer struct {
 	ID         string
-	Underlay   netip.Addr
-	TunnelPort int               // its VXLAN port; 0 means the standard port
-	Keys       map[int64]PeerKey // by generation
+	Underlay   netip.Addr        // its address on the network between the hosts
+	TunnelPort int               // the UDP port of its tunnels (VXLAN), whose packets WireGuard encrypts; 0 means the standard port
+	Keys       map[int64]PeerKey // its public keys, by generation
 }
 
 // PeerKey is a host's public key for one generation, and the UDP port of that generation's WireGuard device.
 type PeerKey struct {
-	Public string // base64
+	Public string // the public key, in base64
 	Port   int
 }
 
@@ -41,8 +43,8 @@ func (e Encryption) Generations() []int64 {
 	return slices.DeleteFunc(slices.Clone(e.Accept), func(g int64) bool { return g == 0 })
 }
 
-// PortOf returns the UDP port of a generation's device. Two ports are enough, because the control plane never uses two
-// odd or two even generations at once.
+// PortOf returns the UDP port of a generation's device: the first port for even generations, and the next for odd ones.
+// They cannot collide, because the control plane never uses two odd or two even generations at once.
 func (e Encryption) PortOf(generation int64) int {
 	return cmp.Or(e.Port, WireGuardPort) + int(generation%2)
 }
@@ -50,11 +52,11 @@ func (e Encryption) PortOf(generation int64) int {
 // Admission says whether a host accepts unencrypted tunnel packets, encrypted ones, or both.
 type Admission int
 
-// The values of Admission. AdmitBoth applies while encryption is being turned on or off.
+// The values of Admission.
 const (
-	AdmitPlain Admission = iota
-	AdmitBoth
-	AdmitEncrypted
+	AdmitPlain     Admission = iota // only unencrypted packets
+	AdmitBoth                       // both kinds, while encryption is being turned on or off
+	AdmitEncrypted                  // only encrypted packets
 )
 
 // Admission returns the kinds of packet that the accepted generations allow.

@@ -36,12 +36,13 @@ func (f Family) Everywhere() netip.Prefix {
 	return netip.PrefixFrom([...]netip.Addr{netip.IPv4Unspecified(), netip.IPv6Unspecified()}[f], 0)
 }
 
-// Tables returns the family's tables among all.
+// Tables returns the firewall tables in all that belong to the family.
 func (f Family) Tables(all []Table) []Table {
 	return filtered(all, func(t Table) bool { return t.Family == f })
 }
 
-// set returns the name of the family's version of an ipset. IPv4 and IPv6 sets cannot have the same name.
+// setName returns the name of the family's version of an ipset, a set of addresses in the kernel. An ipset holds only
+// one family, so IPv6 needs a second set with another name.
 func (f Family) set(name string) string {
 	if f == IPv6 {
 		return name + "-v6"
@@ -52,7 +53,7 @@ func (f Family) set(name string) string {
 // excludes reports whether p is a prefix of the other family. An invalid prefix is excluded by neither family.
 func (f Family) excludes(p netip.Prefix) bool { return p.IsValid() && FamilyOf(p.Addr()) != f }
 
-// prefixes returns the prefixes that do not belong to the other family.
+// prefixes returns all without the prefixes of the other family.
 func (f Family) prefixes(all []netip.Prefix) []netip.Prefix {
 	return filtered(all, func(p netip.Prefix) bool { return !f.excludes(p) })
 }
@@ -73,7 +74,7 @@ func filtered[T any](list []T, keep func(T) bool) []T {
 	return out
 }
 
-// family returns the IP family of a VPC that view has returned.
+// family returns the IP family of the VPC's CIDRs. That is IPv4, except in the copy that view(IPv6) returns.
 func (v VPC) family() Family {
 	if len(v.CIDRs) == 0 {
 		return IPv4
@@ -81,10 +82,10 @@ func (v VPC) family() Family {
 	return FamilyOf(v.CIDRs[0].Addr())
 }
 
-// view returns a copy of the VPC with only the addresses, routes and rules of one IP family. The builder and the
-// evaluators work on such views, so the same code serves both families.
+// view returns a copy of the VPC with only the addresses, routes and rules of one IP family. The code that builds
+// firewall rules and checks connections works on such copies, so it serves both families.
 //
-// In the IPv6 view, VPC.CIDRs and Subnet.CIDR hold the IPv6 blocks. An interface has no PrivateIP there, and all its
+// In the IPv6 copy, VPC.CIDRs and Subnet.CIDR hold the IPv6 blocks. An interface has no PrivateIP there, and all its
 // IPv6 addresses are in Secondary.
 func (v VPC) view(f Family) VPC {
 	dualStack := len(v.CIDRs6) > 0
@@ -114,7 +115,8 @@ func (v VPC) view(f Family) VPC {
 		v.Peerings[i].CIDRs = f.prefixes(p.CIDRs)
 	}
 
-	if dualStack { // in an IPv4-only VPC, IPv6 rules stay so that the builder warns about them
+	// A VPC without IPv6 keeps its IPv6 rules, so that they are later reported as invalid instead of silently ignored.
+	if dualStack {
 		v.Groups = slices.Clone(v.Groups)
 		rule := func(r Rule) bool { return !f.excludes(r.CIDR) }
 		for i, g := range v.Groups {
@@ -124,8 +126,8 @@ func (v VPC) view(f Family) VPC {
 	return v
 }
 
-// addressedByIPv6 returns the part of the VPC that has IPv6, with IPv6 addresses in the place of IPv4 ones.
-// It copies fields by name, so that a feature that supports only IPv4 adds no IPv6 rules.
+// addressedByIPv6 returns the part of the VPC that has IPv6, with IPv6 addresses in the place of IPv4 ones. It copies
+// only the fields that it lists, so a feature that supports only IPv4 is left out and adds no IPv6 rules.
 func (v VPC) addressedByIPv6() VPC {
 	out := VPC{
 		ID: v.ID, CIDRs: v.CIDRs6, Groups: v.Groups, PrefixLists: v.PrefixLists, ACLs: v.ACLs, Peerings: v.Peerings,
@@ -158,19 +160,22 @@ func (v VPC) addressedByIPv6() VPC {
 	for _, r := range v.Remotes {
 		if has[r.SubnetID] {
 			r.PrivateIP, r.Secondary = netip.Addr{}, r.IPv6
-			r.NAT = false // there is no NAT64
+			r.NAT = false // Mica's NAT gateways do not handle IPv6
 			out.Remotes = append(out.Remotes, r)
 		}
 	}
 	return out
 }
 
-// Has reports whether a is one of the interface's private or IPv6 addresses, or is in one of its delegated prefixes.
+// HasAddress reports whether a is one of the interface's private or IPv6 addresses, or is in an IPv6 prefix that is
+// assigned to the interface.
 func (i Interface) Has(a netip.Addr) bool {
 	return i.PrivateIP == a || slices.Contains(i.IPv6, a) || containsAddr(i.Prefixes6, a) ||
 		slices.ContainsFunc(i.Secondary, func(p PrivateAddress) bool { return p.IP == a })
 }
 
+// hasAddress reports whether a is one of the addresses of an interface on another host, or is in one of its IPv6
+// prefixes.
 func (r Remote) has(a netip.Addr) bool {
 	return r.PrivateIP == a || slices.Contains(r.Secondary, a) || containsAddr(r.Prefixes6, a)
 }

@@ -7,39 +7,42 @@ import (
 	"slices"
 )
 
-// The names of iptables chains in a VPC's namespace. Each security group also has the chains <group id>-in and <group
-// id>-out.
+// The names of iptables chains in a VPC's network namespace. Each security group also has an inbound and an outbound
+// chain, named by its ID and "-in" or "-out".
+//
+// Some chains serve middleboxes: NAT gateways, and guests that act as routers. Their interfaces have EC2's
+// SourceDestCheck turned off, so they may send and receive packets with the addresses of others.
 const (
-	chainBridged   = "bridged"   // checks that a bridged packet's destination address and MAC belong together
-	chainTransit   = "transit"   // checks packets from interfaces without SourceDestCheck
+	chainBridged   = "bridged"   // checks that the destination address and MAC of a packet within a subnet belong together
+	chainTransit   = "transit"   // checks the packets that a middlebox sends
 	chainEgress    = "egress"    // calls the egress chains of the sender's security groups
 	chainIngress   = "ingress"   // calls the ingress chains of the receiver's groups; always accepts or drops
-	chainDelivered = "delivered" // checks packets to interfaces without SourceDestCheck
+	chainDelivered = "delivered" // checks the packets that a middlebox receives
 	chainServices  = "services"  // admits guests to DHCP, DNS, metadata and time
 	chainGuest     = "guest"     // checks that a guest sends from its own address and MAC
-	chainPorts     = "ports"     // checks source MACs if the bridge cannot
+	chainPorts     = "ports"     // checks each guest's source MAC, on kernels whose bridges cannot
 	chainInbound   = "inbound"   // translates public destination addresses to private ones
 	chainOutbound  = "outbound"  // translates private source addresses to public ones
 )
 
-// untranslatedFromGateway drops packets from outside that NAT has not translated. They were sent directly to a private
-// address.
+// dropUntranslatedFromGateway is the rule that drops packets from outside the VPC that NAT has not translated. Such
+// packets were sent directly to a private address, instead of a public one.
 const untranslatedFromGateway = "-i gw -m conntrack ! --ctstate SNAT,DNAT -j DROP"
 
 // filterTable returns the iptables table that enforces network ACLs and security groups. INPUT sees the packets for the
 // namespace's own services. FORWARD sees every other packet once on its way between two interfaces, whether it is
-// bridged or routed.
+// bridged (switched within a subnet) or routed.
 //
-// In the rules, -j calls a chain and -g (goto) continues in it without returning. The physdev match selects a bridge
-// port. "gw" is the link to the host, and a trailing + is a wildcard: px-+ matches peerings, br-+ bridges and vx-+
-// tunnels.
+// In the rules, -j calls a chain and -g (goto) continues in it without returning. The physdev match selects a device on
+// a bridge, and conntrack is the kernel's connection tracker. "gw" is the link to the host, and a trailing + is a
+// wildcard: px-+ matches the links to peered VPCs, br-+ the subnets' bridges, and vx-+ the tunnels to other hosts.
 func (n *namespaceBuilder) filterTable() Table {
 	var forward []string
-	if n.family == IPv4 { // Guard6 checks the destination of bridged IPv6 packets
+	if n.family == IPv4 { // for IPv6, separate nftables rules (Guard6) make this check
 		forward = append(forward, fmt.Sprintf("-m physdev --physdev-out %s+ --physdev-is-bridged -j %s", n.tapPattern(), chainBridged))
 	}
 
-	// ACLs are stateless, so they come before the rules that accept established connections.
+	// ACLs must check replies too, so they come before the rules that accept established connections.
 	acls := n.aclChains()
 	if len(acls) > 0 {
 		forward = append(forward, "-j "+chainACL)
@@ -49,19 +52,21 @@ func (n *namespaceBuilder) filterTable() Table {
 		// A peered VPC may send only to subnets that route their replies back to it.
 		forward = append(forward, "-i px-+ -j "+chainPeered)
 		if n.usesOverlay() {
-			// Packets that continue to another host are untracked (see peerOnlyRules).
-			forward = append(forward, "-i px-+ -m conntrack --ctstate UNTRACKED -j ACCEPT") // the destination's host checks them
+			// A packet that continues to another host is exempt from connection tracking, because its replies never
+			// pass here. That state identifies it.
+			// The destination's host checks its ingress rules.
+			forward = append(forward, "-i px-+ -m conntrack --ctstate UNTRACKED -j ACCEPT")
 		}
 	}
 
 	if n.vpc.InternetGateway && (n.usesOverlay() || n.vpc.hasMiddleboxes()) {
-		// Replies to a connection that left through the internet gateway must return through it. Otherwise, a reply
-		// that is routed to a router or NAT gateway would be delivered or lost depending on which host runs that
-		// interface.
+		// Replies to a connection that left through the internet gateway must return through that gateway, so drop
+		// those that arrive on another link. Without this rule, a reply that is routed through a middlebox would be
+		// delivered or lost depending on which host runs the middlebox.
 		forward = append(forward, "! -i gw -m conntrack --ctstate SNAT --ctdir REPLY -j DROP")
 	}
 
-	// Established connections skip the security groups, which makes the groups stateful.
+	// Packets of established connections skip the security groups, so replies need no rule of their own.
 	forward = append(forward, n.trackedRules()...)
 	forward = append(forward, n.neverForwarded()...)
 
@@ -123,7 +128,7 @@ func (n *namespaceBuilder) filterTable() Table {
 
 	for _, g := range n.vpc.Groups {
 		if g.VPC != "" && g.VPC != n.vpc.ID {
-			continue // a peered VPC's group needs only its set of members
+			continue // a peered VPC's group needs no chains; rules here only match against its members' addresses
 		}
 		t.Chains = append(t.Chains,
 			Chain{Name: g.ID + "-in", Rules: n.groupRules(g.ID, g.Ingress, true)},
@@ -135,7 +140,8 @@ func (n *namespaceBuilder) filterTable() Table {
 // neverForwarded returns the rules that drop packets which must stay on their link, such as those with link-local
 // addresses.
 func (n *namespaceBuilder) neverForwarded() (out []string) {
-	if n.family == IPv6 { // neighbour discovery and MLD are untracked, so this stops forged router advertisements
+	// IPv6's link-local control messages have the state UNTRACKED, so this stops forged router advertisements.
+	if n.family == IPv6 {
 		out = append(out, "-m conntrack --ctstate UNTRACKED -j DROP")
 	}
 	for _, p := range unrouted[n.family] {
@@ -144,11 +150,13 @@ func (n *namespaceBuilder) neverForwarded() (out []string) {
 	return append(out, n.ipv6OnlyRules()...)
 }
 
-// unrouted are each family's link-local, service and unspecified addresses.
+// unroutedRanges lists, by Family, the addresses that are never forwarded: link-local addresses, those of services such
+// as DNS, and IPv6's "::".
 var unrouted = [...][]netip.Prefix{IPv4: {linkLocal}, IPv6: {linkLocal6, Services6, hostPrefix(netip.IPv6Unspecified())}}
 
-// viaRealm matches packets whose route has a realm, which is a number that identifies the next hop. IPv6 routes have no
-// realm, so a packet mark replaces it (see Guard6.Hops).
+// matchRealm returns the iptables match for packets whose route has the given realm. A realm is a number on a route,
+// which Mica uses to identify the next hop. IPv6 routes have no realm, so other rules (Guard6.Hops) store the number in
+// the packet's mark, a field that the kernel keeps with each packet.
 func (n *namespaceBuilder) viaRealm(realm int) string {
 	if n.family == IPv6 {
 		return fmt.Sprintf("-m mark --mark %#x", realm)
@@ -158,8 +166,8 @@ func (n *namespaceBuilder) viaRealm(realm int) string {
 	return fmt.Sprintf("-m realm --realm %#x/0xffff", realm)
 }
 
-// ingressRules returns the rules that check the receiver of a packet. Packets whose receiver is not in this namespace
-// are accepted, because the receiver's side checks them.
+// ingressRules returns the rules that decide whether a packet's receiver may get it. A packet for the outside, a peered
+// VPC or another host is accepted, because any ingress rules are checked there.
 func (n *namespaceBuilder) ingressRules() []string {
 	var out []string
 	if n.vpc.InternetGateway || n.vpc.gateway6.enabled() {
@@ -183,14 +191,16 @@ func (n *namespaceBuilder) ingressRules() []string {
 		"-m set ! --match-set "+n.family.set(setLocal)+" dst -j DROP",
 		isEstablished+" -j "+chainReceiverState)
 	if n.vpc.hasMiddleboxes() {
-		// A reset can arrive after its conntrack entry was deleted (see resets.go).
+		// Accept the TCP reset with which a connection was refused, if it returns through a middlebox. conntrack has
+		// forgotten the connection by then, so an ipset remembers the reset.
 		out = append(out, matchRecordedReset(n.resetsOfSources())+" -j ACCEPT")
 	}
 	return append(out, n.jumpToGroups("dst", "-in")...)
 }
 
-// jumpToGroups returns rules that call the chain of every security group that contains the packet's address. side is
-// "src" or "dst". If no group allows the packet, it is dropped.
+// jumpToGroups returns rules that call the chain of every security group that contains the packet's address. side says
+// which address, "src" or "dst", and suffix says which chain, "-out" or "-in". If no group allows the packet, it is
+// dropped.
 func (n *namespaceBuilder) jumpToGroups(side, suffix string) []string {
 	var out []string
 	for _, g := range n.vpc.Groups {
@@ -209,7 +219,7 @@ func (n *namespaceBuilder) bridgedRules() []string {
 		if i.NAT { // packets for other addresses may reach a NAT gateway only through the router
 			out = append(out, fmt.Sprintf("! -d %s/32 -m physdev --physdev-out %s -m mac ! --mac-source %s -j DROP", i.PrivateIP, n.tap(i), n.routerMAC()))
 		}
-		// An interface without SourceDestCheck may receive packets for any address.
+		// A middlebox may receive packets for any address.
 		out = append(out, fmt.Sprintf("-m physdev --physdev-out %s -j RETURN", n.tap(i)))
 	}
 	for _, s := range n.vpc.Subnets {
@@ -218,8 +228,8 @@ func (n *namespaceBuilder) bridgedRules() []string {
 	return out
 }
 
-// serviceRules let guests reach DHCP (port 67), metadata, time (NTP) and DNS. These services identify a guest by its
-// address, so the source address and MAC are checked here even without SourceDestCheck.
+// serviceRules let guests reach DHCP (port 67), instance metadata, time (NTP) and DNS. These services identify a guest
+// by its address, so even a middlebox must use its own source address and MAC here.
 func (n *namespaceBuilder) serviceRules() []string {
 	// A guest that asks for its first DHCP lease has no address yet.
 	out := []string{"-s 0.0.0.0/32 -p udp -m udp --sport 68 --dport 67 -j ACCEPT"}
@@ -228,7 +238,8 @@ func (n *namespaceBuilder) serviceRules() []string {
 	}
 
 	out = append(out,
-		"-p tcp -m conntrack --ctstate ESTABLISHED --ctdir REPLY -j ACCEPT", // replies to mica ssh, which connects from here
+		// Replies to "mica ssh", which connects to guests from this namespace.
+		"-p tcp -m conntrack --ctstate ESTABLISHED --ctdir REPLY -j ACCEPT",
 		"-p udp -m udp --sport 68 --dport 67 -j ACCEPT",
 		fmt.Sprintf("-d %s/32 -p tcp -m tcp --dport 80 -j ACCEPT", MetadataAddress),
 		fmt.Sprintf("-d %s/32 -p tcp -m tcp --dport 443 -j ACCEPT", MetadataAddress), // the cloud's API
@@ -273,8 +284,8 @@ func (n *namespaceBuilder) rawTable() Table {
 		"-p udp -m udp --sport 67 --dport 68 -j DROP", // a guest must not act as a DHCP server
 	}
 
-	// Interfaces without SourceDestCheck may send from any address. For all others, the source address and MAC must be
-	// a pair in the subnet's set.
+	// Middleboxes may send from any address. For all other interfaces, the source address and MAC must be one of the
+	// pairs in the subnet's ipset, a set that the kernel can match in one rule.
 	for _, i := range n.unchecked() {
 		guest = append(guest, fmt.Sprintf("-m physdev --physdev-in %s -j ACCEPT", n.tap(i)))
 	}
@@ -291,25 +302,27 @@ func (n *namespaceBuilder) rawTable() Table {
 	return t
 }
 
-// borderRules returns the rules of the raw table that check the addresses of packets from tunnels and peerings.
+// borderRules returns the rules of the raw table that check the addresses of packets from other hosts and from peered
+// VPCs. "local" is the ipset of the VPC's addresses on this host.
 func (n *namespaceBuilder) borderRules() (pre []string) {
 	local := n.family.set(setLocal)
 	if n.usesOverlay() {
-		// Another host must not send from the address of a local interface, unless a router or NAT gateway there may be
-		// forwarding the packet.
+		// Another host must not send from the address of an interface on this host. If the VPC has a middlebox, such a
+		// packet may be one that it forwards, so the check is omitted.
 		if !n.vpc.hasMiddleboxes() {
 			pre = append(pre, fromTunnel+" -m set --match-set "+local+" src -j DROP")
 		}
 
-		// A tunnel sends its "too big" error to the packet's source. If a local router forwarded the packet, that
-		// address is not local, and the next rules would drop the error.
+		// When a packet is too big for a tunnel, the tunnel device sends an ICMP error to the packet's source. If a
+		// guest on this host only forwarded the packet, that source is not local, and the next rules would drop the
+		// error.
 		if len(n.routers()) > 0 {
 			pre = append(pre, tooBig[n.family].icmp(n.family)+fromTunnel+" -j ACCEPT")
 		}
 
 		for _, s := range n.vpc.Subnets {
-			// A packet from a tunnel must be for a local address, unless the subnet has a router or NAT gateway on this
-			// host.
+			// A packet from a tunnel must be for an address on this host, unless the subnet has a middlebox here that
+			// may forward it.
 			if n.hasOverlay(s) && !slices.ContainsFunc(n.unchecked(), func(i Interface) bool { return i.SubnetID == s.ID }) {
 				pre = append(pre, fmt.Sprintf("-m physdev --physdev-in %s -m set ! --match-set %s dst -j DROP", TunnelName(s.ID), local))
 			}
@@ -333,12 +346,12 @@ func (n *namespaceBuilder) rawChains() (out []Chain) {
 	return out
 }
 
-// portRules drop frames whose source MAC is not that of the sending interface. They replace the bridge's locked ports
-// on kernels before Linux 5.18.
+// portRules drop frames whose source MAC is not that of the sending interface. They are needed only before Linux 5.18;
+// newer bridges make this check themselves ("locked ports").
 func (n *namespaceBuilder) portRules() []string {
 	var out []string
 	interfaces := n.vpc.Interfaces
-	if n.family == IPv6 { // interfaces without IPv6 can still send neighbour solicitations
+	if n.family == IPv6 { // n.vpc has only the interfaces with IPv6 addresses, but the others can send IPv6 frames too
 		interfaces = n.out.VPC.Interfaces
 	}
 	for _, i := range interfaces {
@@ -374,21 +387,25 @@ func (n *namespaceBuilder) natTable() Table {
 	return t
 }
 
-// usesOverlay reports whether any subnet can have a tunnel to other hosts. It does not depend on whether other hosts
-// have interfaces now, so a launch on another host changes no rule.
+// usesOverlay reports whether any subnet can have a tunnel to other hosts; these tunnels form the overlay network. The
+// result does not depend on whether other hosts have interfaces now, so launching an instance on another host changes
+// no rule.
 func (n *namespaceBuilder) usesOverlay() bool {
 	return slices.ContainsFunc(n.vpc.Subnets, n.hasOverlay)
 }
 
-// knownGroups returns the interface's security groups that the input defines, sorted and without duplicates.
+// knownGroups returns the IDs of the interface's security groups, sorted, without duplicates and without groups that
+// the VPC's input does not define.
 func (n *namespaceBuilder) knownGroups(i Interface) []string {
 	return slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(i.Groups))), func(g string) bool {
 		return !n.definedGroups[g]
 	})
 }
 
+// tap returns the name of an interface's tap device, the host's end of the guest's network card.
 func (n *namespaceBuilder) tap(i Interface) string { return n.tapPrefix + idSuffix(i.ID, 9) }
 
+// tapPattern returns the beginning of the names of all tap devices.
 func (n *namespaceBuilder) tapPattern() string { return n.tapPrefix }
 
 func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }

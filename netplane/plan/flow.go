@@ -7,22 +7,23 @@ import (
 	"sync"
 )
 
-// Flow is one connection as the security groups see it, with the private addresses of the VPC's interfaces.
+// Flow is one connection as the security groups see it. For an interface of the VPC, Src or Dst is its private address,
+// even if the connection uses a public one.
 type Flow struct {
 	Protocol           int
 	Src, Dst           netip.Addr
 	DstPort            int // only for TCP and UDP
-	ICMPType, ICMPCode int
+	ICMPType, ICMPCode int // only for ICMP
 	// NATSrc and NATDst are the public addresses of Src and Dst that the connection uses. Each is invalid if that
 	// address is not translated.
 	NATSrc, NATDst netip.Addr
-	// Tracked means that the flow comes from the kernel's connection tracker (conntrack), so NATSrc and NATDst are
-	// known.
+	// Tracked means that the flow is an existing connection, read from the kernel's connection tracker (conntrack).
+	// Only then are NATSrc and NATDst known.
 	Tracked bool
-	// Via is the address of the load balancer node (Forwarder) that opened the connection on behalf of Src. It is
-	// invalid otherwise.
+	// Via is the address of the load balancer that opened the connection to Dst while keeping its client's address,
+	// Src, as the source. It is invalid for all other connections.
 	Via netip.Addr
-	// State records which interfaces have admitted a tracked flow.
+	// State records which interfaces on the connection's path have let it pass. It is set only if Tracked is true.
 	State      State
 	Unanswered bool // this host has seen no reply
 	Handshake  bool // conntrack has seen a SYN, and waits for the rest of TCP's handshake
@@ -37,9 +38,9 @@ type Verdict struct {
 func deny(format string, args ...any) Verdict  { return Verdict{false, fmt.Sprintf(format, args...)} }
 func allow(format string, args ...any) Verdict { return Verdict{true, fmt.Sprintf(format, args...)} }
 
-// Allows decides in Go what the firewall rules from Build decide for a new connection on this host. It checks the
-// source's egress rules, the route, and the destination's ingress rules. It ignores network ACLs, because the kernel
-// checks those for every packet.
+// Allows predicts whether the firewall rules that Build generates for this host allow a new connection. It checks the
+// source's egress rules, the route, and the destination's ingress rules. It ignores network ACLs: the kernel checks
+// those for every packet, so a connection that they deny stops without further action.
 func Allows(v VPC, f Flow) Verdict { return Evaluator(v)(f) }
 
 // Evaluator returns a function that works like Allows. It prepares the VPC only once, so it is faster for many flows.
@@ -48,7 +49,7 @@ func Evaluator(v VPC) func(Flow) Verdict {
 	return func(f Flow) Verdict { return of(f).allows() }
 }
 
-// newEvaluator returns an evaluator for one IP family of a VPC (see VPC.view).
+// newEvaluator returns an evaluator without a flow. view is a VPC that VPC.view has reduced to one IP family.
 func newEvaluator(view VPC) evaluator {
 	return evaluator{vpc: view, members: view.groupMembers(), delegated: view.groupPrefixes(), middleboxes: view.hasMiddleboxes()}
 }
@@ -67,6 +68,8 @@ func evaluatorsFor(v VPC) func(Flow) evaluator {
 	}
 }
 
+// allows decides whether the flow may pass: it checks the address translation, the source's egress rules, the route,
+// and the destination's ingress rules.
 func (j evaluator) allows() Verdict {
 	v, f := j.vpc, j.flow
 	if j.isService() {
@@ -85,7 +88,8 @@ func (j evaluator) allows() Verdict {
 	if blocks := unrouted[FamilyOf(f.Src)]; containsAddr(blocks, f.Dst) || containsAddr(blocks, f.Src) {
 		return deny("link-local addresses are not routed")
 	}
-	// With routers or NAT gateways, the addresses do not tell which path an existing connection takes.
+	// If NAT gateways or guests forward packets for others, the addresses do not tell which path an existing connection
+	// takes. Ask only the interfaces that its State records.
 	if f.Tracked && j.middleboxes {
 		return j.stillAllowed()
 	}
@@ -114,7 +118,8 @@ func (j evaluator) allows() Verdict {
 	return j.ingress(dst, dstHere)
 }
 
-// followRoute evaluates a flow whose route is not the VPC's local route.
+// followRoute evaluates a flow from src whose route leads to h, such as a gateway, an interface or a peered VPC,
+// instead of directly to its destination in the VPC.
 func (j evaluator) followRoute(h Hop, src Interface) Verdict {
 	f := j.flow
 	if f.NATSrc.IsValid() && h.Kind != HopInternet {
@@ -150,7 +155,8 @@ func (j evaluator) followRoute(h Hop, src Interface) Verdict {
 		return allow("the peer VPC of %s checks ingress", h.ID)
 	}
 
-	// The sender may have used the MAC of a router in its subnet, which needs no route.
+	// The sender may have addressed the frame directly to the MAC of a guest in its subnet that forwards packets. That
+	// needs no route.
 	if v := j.toUnchecked(); v.Allowed && f.Dst.Is4() {
 		return v
 	}
@@ -164,10 +170,10 @@ func (j evaluator) followRoute(h Hop, src Interface) Verdict {
 type evaluator struct {
 	vpc         VPC
 	members     map[string][]netip.Addr   // the addresses in each security group
-	delegated   map[string][]netip.Prefix // the delegated IPv6 prefixes in each security group
-	middleboxes bool                      // the VPC has a router or a NAT gateway
+	delegated   map[string][]netip.Prefix // the IPv6 prefixes of each security group's interfaces
+	middleboxes bool                      // the VPC has a NAT gateway, or a guest that forwards packets for others
 	flow        Flow
-	removed     *RuleHistory // if set, these removed rules count too
+	removed     *RuleHistory // if set, rules that were removed from the security groups can allow the flow too
 }
 
 // byAddress returns the interface on this host that has an address.
@@ -196,7 +202,8 @@ func (j evaluator) isService() bool {
 		slices.ContainsFunc(j.vpc.Subnets, func(s Subnet) bool { return s.Router == d })
 }
 
-// staleNAT returns the reason why the flow's address translation is no longer valid, or "" if it is valid.
+// staleNATReason returns the reason why the flow's address translation is no longer valid, or "" if it is valid.
+// srcHere and dstHere say whether src and dst, the flow's two interfaces, are on this host.
 func (j evaluator) staleNAT(src Interface, srcHere bool, dst Interface, dstHere bool) string {
 	f := j.flow
 	if f.NATDst.IsValid() {
@@ -238,7 +245,7 @@ func (j evaluator) egress(src Interface, here bool) (bool, string) {
 		}
 	}
 
-	// An interface without SourceDestCheck may send from any address, if its egress rules allow the flow.
+	// An interface with EC2's SourceDestCheck turned off may send from any address, if its egress rules allow the flow.
 	for _, i := range j.vpc.Interfaces {
 		if !i.SourceDestCheck && j.allowingRule(i, j.flow.Dst, false) != "" {
 			return true, i.ID + " can send traffic from other addresses"
@@ -258,8 +265,8 @@ func (j evaluator) ingress(dst Interface, here bool) Verdict {
 	return j.toUnchecked()
 }
 
-// toUnchecked decides whether a router or NAT gateway on this host may receive a flow that is addressed to someone
-// else.
+// toMiddlebox decides whether a NAT gateway or a forwarding guest on this host may receive the flow, although the
+// destination address is not its own.
 func (j evaluator) toUnchecked() Verdict {
 	for _, i := range j.vpc.unchecked() {
 		if i.NAT && !j.vpc.contains(j.flow.Dst) && j.isRemote(j.flow.Src) {
@@ -304,7 +311,7 @@ func (j evaluator) reachesRuleGroup(r Rule, i Interface) bool {
 	return !other || slices.ContainsFunc(s.Routes, func(t SubnetRoute) bool { return t.Target == p.ID })
 }
 
-// matches reports whether a rule covers the peer's address and the flow's protocol, port or ICMP type.
+// matches reports whether a rule covers peer, the address of the other end, and the flow's protocol, port or ICMP type.
 func (j evaluator) matches(r Rule, peer netip.Addr) bool {
 	f := j.flow
 	switch {

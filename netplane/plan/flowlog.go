@@ -5,12 +5,12 @@ import (
 	"strings"
 )
 
-// RejectGroup is the NFLOG group that receives a VPC's dropped packets for its flow logs. NFLOG is the iptables target
-// that copies packets to a program.
+// RejectLogGroup is the number of the NFLOG group, a channel from which Mica reads a VPC's dropped packets for its flow
+// logs. NFLOG is the iptables action that copies packets to a program.
 const RejectGroup = 5
 
-// RejectSize is the maximum number of bytes that are copied from each packet. It leaves room for IPv6 extension
-// headers.
+// RejectLogBytes is the maximum number of bytes that are copied from each dropped packet. It leaves room for IPv6
+// extension headers.
 const RejectSize = 128
 
 // logRejects returns the table with an NFLOG rule before every rule that drops a forwarded packet. The log is derived

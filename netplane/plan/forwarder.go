@@ -9,10 +9,12 @@ import (
 	"strings"
 )
 
-// A Forwarder is a load balancer node that opens connections to its targets from its clients' addresses. Both the
-// node's host and the target's host store the node's mark, a 32-bit number, in the conntrack entry of such a
-// connection. The mark tells the firewall whose security groups apply, and where to send replies (ADR 206).
+// A node is the part of a load balancer that runs in one subnet. A Forwarder is a node that opens connections to its
+// targets with its clients' addresses as the source, so the address does not show who sent them. Both the node's host
+// and the target's host therefore store the node's mark, a 32-bit number, in the kernel's record of such a connection
+// (its conntrack entry). The mark tells the firewall whose security groups apply, and where to send replies (ADR 206).
 
+// The names of the iptables chains for load balancer nodes, each with the table that it is in.
 const (
 	chainFromNode  = "from-node" // raw table: lets a node on another host send from the address of a local client
 	chainMark      = "mark-new"  // mangle table: marks the connections that a node opens
@@ -24,7 +26,8 @@ const (
 // same on all hosts.
 func (f Forwarder) mark() uint32 { return binary.BigEndian.Uint32(f.PrivateIP.AsSlice()) }
 
-// ForwarderOfMark returns the address of the Forwarder that a connection mark stands for. It is invalid for the mark 0.
+// ForwarderOfMark returns the address of the load balancer node that a connection mark stands for. The address is
+// invalid for the mark 0.
 func ForwarderOfMark(mark uint32) netip.Addr {
 	if mark == 0 {
 		return netip.Addr{}
@@ -35,13 +38,15 @@ func ForwarderOfMark(mark uint32) netip.Addr {
 // markMatch returns the iptables match for the packets of the node's connections, in both directions.
 func (f Forwarder) markMatch() string { return fmt.Sprintf("-m connmark --mark %#x", f.mark()) }
 
-// tunnelMAC returns the source MAC that the node's forwarded frames have in a tunnel. Marks do not cross the network,
-// so the target's host recognizes the node by this MAC. A guest cannot send from it.
+// tunnelMAC returns the source MAC that the node's forwarded frames have in a tunnel to another host. Marks do not
+// cross the network, so the target's host recognizes the node by this MAC. A guest cannot forge it, because a guest may
+// send only from its own MAC.
 func (f Forwarder) tunnelMAC() net.HardwareAddr {
 	return append(net.HardwareAddr{0x0e, 0}, f.PrivateIP.AsSlice()...)
 }
 
-// buildForwarders adds the rules of the VPC's forwarders to its IPv4 tables.
+// buildForwarders adds to the VPC's IPv4 firewall the rules for the load balancer nodes that keep their clients'
+// addresses.
 func (n *namespaceBuilder) buildForwarders() {
 	var all []Forwarder
 	for _, f := range n.vpc.Forwarders {
@@ -81,30 +86,35 @@ func (n *namespaceBuilder) buildForwarders() {
 	n.addReplyACLs()
 }
 
-// localForwarder lets a node on this host send from any address, within the egress rules of its groups, and receive the replies.
+// addLocalForwarder adds the rules for a load balancer node on this host, whose interface is i. They let it send from
+// any address, within the egress rules of its security groups, and receive the replies.
 func (n *namespaceBuilder) localForwarder(f Forwarder, i Interface) {
 	filter, raw, mangle := tableNamed(n.out.Tables, "filter"), tableNamed(n.out.Tables, "raw"), tableNamed(n.out.Tables, "mangle")
 	from := "-m physdev --physdev-in " + n.tap(i)
 
-	// Exempt the node from the check of source addresses, which begins at the first rule for a bridge.
+	// Exempt the node from the check of source addresses, by inserting its rule before that check. The check's rules
+	// are those that begin with "-i br-".
 	guest := raw.chain(chainGuest)
 	pairCheck := slices.IndexFunc(guest.Rules, func(r string) bool { return strings.HasPrefix(r, "-i br-") })
 	guest.Rules = slices.Insert(guest.Rules, pairCheck, from+" -j ACCEPT")
 	mangle.add(chainMark, fmt.Sprintf("! -s %s/32 %s %s", f.PrivateIP, from, f.setMark()))
 
-	// The source address is the client's, so the node's port and mark select its security groups.
+	// The source address is the client's, so recognize the node by its device and its mark, and apply its security
+	// groups.
 	for _, g := range n.knownGroups(i) {
 		filter.add(chainTransit, fmt.Sprintf("%s %s -j %s-out", from, f.markMatch(), g))
 	}
 	filter.add(chainTransit, fmt.Sprintf("%s %s -j DROP", from, f.markMatch()))
 
 	if n.usesOverlay() {
-		// ebtables cannot read connection marks. A packet mark tells it which frames must get the node's tunnelMAC.
+		// ebtables, which rewrites the MAC, can read a mark on a packet but not on its connection. So copy the mark to
+		// the packets that must get the node's tunnelMAC.
 		mangle.add(f.chain(), fmt.Sprintf("%s -j MARK --set-xmark %#x/0xffffffff", from, f.mark()))
 		nat, tunnel := tableNamed(n.out.BridgeTables, "nat"), fmt.Sprintf("-p IPv4 -o vx-+ --mark %#x", f.mark())
 		nat.add("POSTROUTING",
 			fmt.Sprintf("%s -j snat --to-src %s --snat-target CONTINUE", tunnel, f.tunnelMAC()),
-			tunnel+" -j mark --mark-set 0x0 --mark-target ACCEPT") // the host's own routing rules must not see the mark
+			// Clear the mark, or the host's own routing rules would act on it.
+			tunnel+" -j mark --mark-set 0x0 --mark-target ACCEPT")
 
 		// Replies from other hosts are addressed to the clients, so the checks of the destination address must let them
 		// reach the node.
@@ -114,7 +124,8 @@ func (n *namespaceBuilder) localForwarder(f Forwarder, i Interface) {
 
 		filter.prepend(chainBridged, fmt.Sprintf("-m physdev --physdev-out %s %s -j RETURN", n.tap(i), f.markMatch()))
 		s, _ := n.vpc.subnet(f.SubnetID)
-		if filter.chain(chainACL) != nil { // replies within the subnet have the router's MAC too, but ACLs must not apply to them
+		// The ACLs would take a reply from the node's own subnet for a routed packet, because it has the router's MAC.
+		if filter.chain(chainACL) != nil {
 			filter.prepend(chainACL, fmt.Sprintf("-s %s %s -m conntrack --ctdir REPLY -j RETURN", s.CIDR.Masked(), f.markMatch()))
 		}
 	}
@@ -122,7 +133,8 @@ func (n *namespaceBuilder) localForwarder(f Forwarder, i Interface) {
 	n.returnReplies(f, from)
 }
 
-// remoteForwarder adds the rules for a node on another host, whose packets are recognized by its tunnelMAC.
+// addRemoteForwarder adds the rules for a load balancer node on another host, whose packets are recognized by its
+// tunnelMAC.
 func (n *namespaceBuilder) remoteForwarder(f Forwarder) {
 	if !n.usesOverlay() {
 		return
@@ -131,8 +143,8 @@ func (n *namespaceBuilder) remoteForwarder(f Forwarder) {
 	tableNamed(n.out.Tables, "raw").add(chainFromNode, from+" -j ACCEPT")
 	tableNamed(n.out.Tables, "mangle").add(chainMark, from+" "+f.setMark())
 
-	// The usual rule for inbound ACLs recognizes routed packets by the router's MAC, which the node's packets no longer
-	// have.
+	// Apply the inbound ACLs to the node's packets. The usual rule misses them, because it recognizes a routed packet
+	// by the router's source MAC, which tunnelMAC has replaced.
 	for _, s := range n.vpc.Subnets {
 		if a, ok := n.vpc.acl(s); ok && s.ID != f.SubnetID {
 			filter.prepend(chainACL, fmt.Sprintf("-o %s %s -j %s-in", BridgeName(s.ID), from, a.ID))
@@ -141,17 +153,18 @@ func (n *namespaceBuilder) remoteForwarder(f Forwarder) {
 	n.returnReplies(f, from)
 }
 
-// setMark returns the end of a rule that gives the node's mark to a connection that has no mark yet.
+// setMarkRule returns the end of an iptables rule that gives the node's mark to a connection that has no mark yet.
 func (f Forwarder) setMark() string {
 	return fmt.Sprintf("-m connmark --mark 0x0 -j CONNMARK --set-xmark %#x/0xffffffff", f.mark())
 }
 
-// chain returns the name of the node's chain in the mangle table.
+// chain returns the name of the node's own iptables chain, which is in the mangle table.
 func (f Forwarder) chain() string { return "node-" + idSuffix(f.ID, 17) }
 
-// returnReplies sends a target's replies to the node instead of the client, and stops others from sending into the
-// node's connections. TEE sends a copy of the reply to the node, and the original is dropped. A routing rule would not
-// work, because a reply to a client in the target's subnet is bridged.
+// returnReplies adds the rules that send a target's replies to the node instead of the client, and that stop others
+// from sending into the node's connections. fromNode is the iptables match for the node's own packets. The action TEE
+// sends a copy of each reply to the node, and the original is dropped. A routing rule would not work, because a reply
+// to a client in the target's subnet is never routed.
 func (n *namespaceBuilder) returnReplies(f Forwarder, fromNode string) {
 	mangle, fromTap := tableNamed(n.out.Tables, "mangle"), fmt.Sprintf("-m physdev --physdev-in %s+", n.tapPattern())
 	mangle.add(chainForwarded, f.markMatch()+" -j "+f.chain())
@@ -185,8 +198,9 @@ func (n *namespaceBuilder) admitByGroup(f Forwarder) {
 	}
 }
 
-// addReplyACLs applies network ACLs to the copies of replies that TEE sends. These copies pass OUTPUT instead of
-// FORWARD, and are the only untracked packets there.
+// addReplyACLs applies network ACLs to the copies of replies that returnReplies sends to the nodes. These copies pass
+// the chain OUTPUT instead of FORWARD, where ACLs are normally checked. They are the only packets there without a
+// conntrack entry (UNTRACKED).
 func (n *namespaceBuilder) addReplyACLs() {
 	var within, crossing []string
 	for _, s := range n.vpc.Subnets {
@@ -243,7 +257,8 @@ func (j evaluator) forwarder() (Forwarder, bool) {
 	return Forwarder{}, false
 }
 
-// forwarded evaluates a flow that a node has opened, by the node's egress rules and the target's ingress rules.
+// allowsForwarded evaluates a flow that the load balancer node f has opened for a client, by the node's egress rules
+// and the target's ingress rules.
 func (j evaluator) forwarded(f Forwarder) Verdict {
 	if node, here := j.byAddress(f.PrivateIP); here && j.allowingRule(node, j.flow.Dst, false) == "" {
 		return deny("no egress rule of %s allows it", node.ID)
@@ -254,7 +269,8 @@ func (j evaluator) forwarded(f Forwarder) Verdict {
 	return allow("the destination's host checks ingress")
 }
 
-// forwardedBy reports whether a node in the security group forwards the flow, and peer is its client.
+// forwardedBy reports whether a load balancer node in the security group opened the flow, for the client with the
+// address peer.
 func (j evaluator) forwardedBy(group string, peer netip.Addr) bool {
 	f, ok := j.forwarder()
 	return ok && peer == j.flow.Src && slices.Contains(f.Groups, group)

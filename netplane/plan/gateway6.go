@@ -7,23 +7,28 @@ import (
 	"slices"
 )
 
-// This file plans IPv6 on "gw", the link between a VPC's namespace and the host. The builder's methods here work on the
-// VPC's IPv6 view (see VPC.view), in which InternetGateway is always false.
+// This file plans IPv6 on "gw", the link between a VPC's namespace and the host, which leads to the networks outside
+// the cloud. A subnet reaches them by a route to the internet gateway, or to the egress-only gateway, which allows only
+// outgoing connections. In routed mode, guests' addresses appear outside unchanged. In LAN mode, they are translated to
+// addresses of the host's LAN.
+//
+// The namespaceBuilder's methods here work on the IPv6-only copy of the VPC from VPC.view, in which InternetGateway is
+// always false.
 
-// chainGateway admits a new connection from outside only if the subnet routes its replies to the internet gateway. It
-// thereby makes the egress-only gateway one-way.
+// chainGateway is the ip6tables chain that admits a new connection from outside only if the subnet routes its replies
+// to the internet gateway. A subnet that routes them to the egress-only gateway thus gets no incoming connections.
 const chainGateway = "gateway"
 
-// hostNextHop6 and vpcNextHop6 are the next hops that IPv6 routes use for the two ends of the link. No device has these
-// addresses.
+// The next hops of IPv6 routes across the link. No device has these addresses; fixed neighbour entries map them to the
+// MACs of the link's ends.
 var (
-	hostNextHop6 = netip.MustParseAddr("fe80::a9fe:1")
-	vpcNextHop6  = netip.MustParseAddr("fe80::a9fe:2")
+	hostNextHop6 = netip.MustParseAddr("fe80::a9fe:1") // stands for the host's end
+	vpcNextHop6  = netip.MustParseAddr("fe80::a9fe:2") // stands for the VPC's end
 )
 
 // gateway6 describes a VPC's IPv6 access to the outside. It is zero if the link to the host carries no IPv6.
 type gateway6 struct {
-	Outside6
+	Outside6      // the host's settings for IPv6 to the outside
 	internet bool // the VPC has an internet gateway
 }
 
@@ -38,7 +43,8 @@ func (v VPC) withGateway6(o Outside6) VPC {
 	return v
 }
 
-// isTargetOf reports whether an IPv6 route leads to a working gateway.
+// isTargetOf reports whether r is an IPv6 route to the egress-only gateway or to an existing internet gateway, on a
+// host that has IPv6 access to the outside.
 func (g gateway6) isTargetOf(r SubnetRoute) bool {
 	return g.enabled() && r.To.Addr().Is6() && (r.Target == TargetEgressOnly || (r.Target == TargetInternet && g.internet))
 }
@@ -67,8 +73,9 @@ func (v VPC) publicAddresses6(i Interface) (out []PrivateAddress) {
 	return out
 }
 
-// routedPrefixes returns an interface's delegated prefixes that the outside can reach without translation. That
-// requires routed mode, because on a LAN the host can answer neighbour solicitations only for single addresses.
+// routedPrefixes returns the IPv6 prefixes assigned to an interface, if the outside can reach them without translation.
+// That requires routed mode. In LAN mode the host must answer neighbour solicitations (IPv6's ARP requests) for its
+// guests, which it can do only for single addresses.
 func (v VPC) routedPrefixes(i Interface) []netip.Prefix {
 	if len(i.Prefixes6) == 0 || v.gateway6.Mode != Mode6Routed || !v.hasOutsideAccess6(i) {
 		return nil
@@ -76,8 +83,8 @@ func (v VPC) routedPrefixes(i Interface) []netip.Prefix {
 	return i.Prefixes6
 }
 
-// masqueradedPrefixes returns an interface's delegated prefixes whose packets leave with the interface's first outside
-// address, and that address. This applies only in LAN mode. Nothing outside can open a connection to these prefixes.
+// masqueradedPrefixes returns the IPv6 prefixes assigned to an interface, and the one outside address that all their
+// packets leave with. It returns nothing except in LAN mode. Nothing outside can open a connection to these prefixes.
 func (v VPC) masqueradedPrefixes(i Interface) ([]netip.Prefix, netip.Addr) {
 	if len(i.Prefixes6) == 0 || v.gateway6.Mode != Mode6LAN {
 		return nil, netip.Addr{}
@@ -89,7 +96,8 @@ func (v VPC) masqueradedPrefixes(i Interface) ([]netip.Prefix, netip.Addr) {
 	return i.Prefixes6, public[0].Public
 }
 
-// privateOf returns the interface's address that receives the connections to an outside address.
+// privateOf returns the interface's address that receives the connections to the outside address public. It returns
+// false if public does not lead to the interface.
 func (v VPC) privateOf(i Interface, public netip.Addr) (netip.Addr, bool) {
 	for _, a := range v.publicAddresses(i) {
 		if a.Public == public {
@@ -129,8 +137,8 @@ func (j evaluator) fromOutside() bool {
 	return here && public && inside == f.Dst && j.vpc.admitsInbound6(s, f.Src)
 }
 
-// gatewayRaw6 returns the rules of the raw table that drop packets from outside with a forged internal source. Without
-// a gateway, they drop all IPv6 from the link.
+// gatewayRaw6 returns the rules that drop packets from outside with a forged internal source. They belong in the raw
+// table, which sees packets first. Without a gateway, the rules drop all IPv6 from "gw".
 func (n *namespaceBuilder) gatewayRaw6() (out []string) {
 	if !n.vpc.gateway6.enabled() {
 		return []string{"-i gw -j DROP"}
@@ -141,8 +149,8 @@ func (n *namespaceBuilder) gatewayRaw6() (out []string) {
 	return out
 }
 
-// gatewayForward6 returns the rules of FORWARD for new connections through the gateway. They run before the sender's
-// security groups are checked.
+// gatewayForward6 returns the rules of the FORWARD chain for new connections through the gateway. They run before the
+// sender's security groups are checked.
 func (n *namespaceBuilder) gatewayForward6() (out []string) {
 	if !n.vpc.gateway6.enabled() {
 		return []string{"-o gw -j DROP"}
@@ -165,8 +173,8 @@ func (n *namespaceBuilder) gatewayForward6() (out []string) {
 		"-o gw -m set ! --match-set "+public+" src -j DROP")
 }
 
-// gatewayChains6 returns chainGateway, which enforces admitsInbound6 in the kernel. It returns nil if there is no
-// gateway.
+// gatewayChains6 returns chainGateway, which drops a new connection from outside unless the subnet's route back to the
+// sender leads to the internet gateway. It returns nil if there is no gateway.
 func (n *namespaceBuilder) gatewayChains6() []Chain {
 	if !n.vpc.gateway6.enabled() {
 		return nil
@@ -199,8 +207,8 @@ func (n *namespaceBuilder) gatewayChains6() []Chain {
 	return []Chain{c}
 }
 
-// buildGateway6 adds the gateway's IPv6 routes, neighbour entries, ipset and NAT rules to the plans of the VPC and of
-// the host. It must run after the rest of the namespace is planned.
+// buildGateway6 adds the gateway's IPv6 routes, neighbour entries, NAT rules and the set of addresses with outside
+// access to the plans of the VPC and of the host (root). It must run after the rest of the namespace is planned.
 func (n *namespaceBuilder) buildGateway6(root *HostNamespace) {
 	if !n.vpc.gateway6.enabled() {
 		return
