@@ -8,7 +8,7 @@ import (
 	"slices"
 )
 
-// DelegatedBits is the length of a delegated IPv6 prefix.
+// DelegatedBits is the length of a delegated prefix, a block of IPv6 addresses that is assigned to one interface.
 const DelegatedBits = 80
 
 // MinMTU6 is the smallest MTU with which IPv6 works (RFC 8200).
@@ -27,26 +27,26 @@ var (
 
 // Guard6 is the part of IPv6 filtering that ip6tables cannot express. The kernel package writes it as nftables rules.
 type Guard6 struct {
-	Taps   string           // the names of guests' ports begin with this
+	Taps   string           // the names of the guests' tap devices begin with this
 	Router net.HardwareAddr // the MAC with which every neighbour solicitation (IPv6's ARP request) is answered
 	// Bridges are the bridges of the subnets that have an IPv6 block.
 	Bridges []string
-	// Owners list the addresses that each port may send from and receive for.
+	// PortAddresses list the addresses that each guest's bridge port may send from and receive for.
 	Owners []Owner
-	// Unchecked are the ports without SourceDestCheck.
+	// UncheckedPorts are the bridge ports that may use any address (no SourceDestCheck).
 	Unchecked []string
-	// Hops give packets a mark for their next hop, so that firewall rules can tell which interface receives them. IPv4
-	// uses route realms for this, which IPv6 lacks.
+	// Hops give each routed packet a number (mark) that identifies its next hop, so that firewall rules can tell which
+	// interface receives it. IPv4 routes can carry such a number (a realm), but IPv6 routes cannot.
 	Hops []HopMark
 }
 
-// Owner is a port with one of its addresses (a /128) or delegated prefixes.
+// PortAddress is a guest's bridge port with one of its addresses (a /128) or delegated prefixes.
 type Owner struct {
-	Port   string
+	Port   string // the device's name
 	Prefix netip.Prefix
 }
 
-// HopMark is the packet mark that firewall rules see on packets that are routed to the next hop Via.
+// HopMark is the number that firewall rules see as the packet mark of packets that are routed to the next hop Via.
 type HopMark struct {
 	Via  netip.Addr
 	Mark int
@@ -55,8 +55,8 @@ type HopMark struct {
 // router6 returns the router's address in a subnet's IPv6 block. It is the source of the router's ICMPv6 errors.
 func router6(block netip.Prefix) netip.Addr { return block.Masked().Addr().Next() }
 
-// linkLocalOf derives a link-local address from a MAC (EUI-64). IPv6 routes to an interface use it as their next hop.
-// It has a permanent neighbour entry, so the guest need not configure it.
+// linkLocalOf derives a link-local address from a MAC (EUI-64). IPv6 routes to an interface use this address as their
+// next hop. A permanent neighbour entry maps it to the MAC, so the guest need not configure it.
 func linkLocalOf(mac net.HardwareAddr) netip.Addr {
 	if len(mac) != 6 {
 		return netip.Addr{}
@@ -64,8 +64,8 @@ func linkLocalOf(mac net.HardwareAddr) netip.Addr {
 	return netip.AddrFrom16([16]byte{0xfe, 0x80, 8: mac[0] ^ 2, mac[1], mac[2], 0xff, 0xfe, mac[3], mac[4], mac[5]})
 }
 
-// buildIPv6 runs a second builder over the VPC's IPv6 addresses and rules (see VPC.view), and adds the result to the
-// namespace. IPv6 uses the devices that were planned for IPv4.
+// buildIPv6 runs a second builder over the VPC's IPv6 addresses and rules, and adds the result to the namespace. IPv6
+// uses the devices that were planned for IPv4. root gets the host's side of the internet gateway.
 func (n *namespaceBuilder) buildIPv6(root *HostNamespace) {
 	six := &namespaceBuilder{
 		host: n.host, family: IPv6, vpc: n.out.VPC.view(IPv6), out: n.out, spansHosts: n.spansHosts, tapPrefix: n.tapPrefix, router: n.router, definedGroups: n.definedGroups, peerGroups: n.peerGroups,
@@ -96,7 +96,8 @@ func (n *namespaceBuilder) buildIPv6(root *HostNamespace) {
 }
 
 // withIPv6 changes a list of sysctls from IPv6 off to IPv6 on, and passes bridged IPv6 packets through ip6tables.
-// Devices get no automatic link-local address (addr_gen_mode) and ignore router advertisements (accept_ra).
+// Devices get no automatic link-local address (addr_gen_mode) and ignore router advertisements (accept_ra). forwarding
+// is "1" if the namespace routes packets, and "0" otherwise.
 func withIPv6(list []Sysctl, forwarding string) []Sysctl {
 	var out []Sysctl
 	for _, s := range list {
@@ -118,8 +119,8 @@ func withIPv6(list []Sysctl, forwarding string) []Sysctl {
 	return out
 }
 
-// sets6 returns the namespace's IPv6 ipsets. They have the type hash:net, because they hold delegated prefixes as well
-// as addresses.
+// sets6 returns the namespace's IPv6 ipsets, the address sets that firewall rules match. They have the type hash:net,
+// because they hold delegated prefixes as well as addresses.
 func (n *namespaceBuilder) sets6() []Set {
 	set := func(name string, addrs []netip.Addr, prefixes []netip.Prefix) Set {
 		s := Set{Name: IPv6.set(name), Type: SetHashNet, Family: IPv6, Members: make([]Member, 0, len(addrs)+len(prefixes))}
@@ -159,7 +160,8 @@ func (n *namespaceBuilder) sets6() []Set {
 	return out
 }
 
-// groupPrefixes returns the delegated IPv6 prefixes in each security group. For IPv4, all lists are empty.
+// groupPrefixes returns the delegated IPv6 prefixes in each security group, by group ID. It finds none in the IPv4 copy
+// that VPC.view makes.
 func (v VPC) groupPrefixes() map[string][]netip.Prefix {
 	out := map[string][]netip.Prefix{}
 	for _, i := range v.Interfaces {
@@ -186,8 +188,10 @@ func (v VPC) groupPrefixes() map[string][]netip.Prefix {
 	return out
 }
 
+// isDelegated reports whether p has the form of a delegated prefix.
 func isDelegated(p netip.Prefix) bool { return p.Bits() == DelegatedBits && p == p.Masked() }
 
+// guard6 returns the VPC's Guard6, from its subnets, local interfaces and routes.
 func (n *namespaceBuilder) guard6() *Guard6 {
 	g := &Guard6{Taps: n.tapPrefix, Router: n.router}
 	for _, s := range n.vpc.Subnets {
@@ -228,9 +232,9 @@ func (v VPC) routeTargets() map[string]bool {
 	return out
 }
 
-// buildAddresses6 adds the IPv6 addresses of the services and the router. The bridges get no link-local address. If
-// they had one, the kernel would prepare ICMPv6 redirects for packets within a subnet, and create a neighbour entry for
-// any destination that a guest invents.
+// buildAddresses6 adds the IPv6 addresses of the metadata, time and DNS services and of the router. The bridges get no
+// link-local address. If they had one, the kernel would prepare ICMPv6 redirects for packets within a subnet, and fill
+// its neighbour table with any destination that a guest invents.
 func (n *namespaceBuilder) buildAddresses6() {
 	for _, a := range n.serviceAddresses() {
 		n.out.Addresses = append(n.out.Addresses, Address{"lo", hostPrefix(a)})
@@ -240,8 +244,9 @@ func (n *namespaceBuilder) buildAddresses6() {
 	}
 }
 
-// buildNeighbours6 adds the neighbour entries of all interfaces, and the routes to their delegated prefixes. Those
-// routes are only in the main table. The subnets' tables pass lookups of local destinations on to it.
+// buildNeighbours6 adds the neighbour (address to MAC) entries of all interfaces, and the routes to their delegated
+// prefixes. Those routes are only in the main routing table, to which each subnet's own table passes lookups for
+// destinations in the VPC.
 func (n *namespaceBuilder) buildNeighbours6() {
 	routers := n.vpc.routeTargets()
 	add := func(id, bridge string, mac net.HardwareAddr, addrs []netip.Addr, prefixes []netip.Prefix) {
@@ -268,8 +273,9 @@ func (n *namespaceBuilder) buildNeighbours6() {
 	}
 }
 
-// outputRules6 stop the namespace from flooding its bridges with multicast, and from answering addresses that a guest
-// invented. Each such answer would add an entry to the neighbour table, which all namespaces of a host share.
+// outputRules6 stop the namespace from flooding its bridges with multicast, and from sending to addresses that no local
+// interface has. A guest could otherwise provoke replies to invented addresses. Each would add an entry to the
+// neighbour table, which all namespaces of a host share.
 func outputRules6() []string {
 	return []string{
 		"-d ff00::/8 -j DROP",
@@ -311,7 +317,8 @@ func (n *namespaceBuilder) rawTable6() Table {
 	}, n.rawChains()...)}
 }
 
-// withIPv6 gives the namespace of a load balancer node or an endpoint its IPv6 addresses and firewall. v is its VPC.
+// withIPv6 gives the namespace of a load balancer or an endpoint the IPv6 addresses of its interface i, and an IPv6
+// firewall. v is the interface's VPC.
 func (b ServiceNamespace) withIPv6(v VPC, i Interface) ServiceNamespace {
 	if i.NAT || len(i.IPv6) == 0 {
 		return b

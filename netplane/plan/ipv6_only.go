@@ -7,8 +7,8 @@ import "net/netip"
 // false in the IPv6 copy that VPC.view makes.
 func (s Subnet) ipv6Only() bool { return linkLocal.Contains(s.CIDR.Addr()) }
 
-// routerAddress returns the IPv4 address of the subnet's bridge. It is a /32 in an IPv6-only subnet, because the kernel
-// would otherwise route the whole shared block to this bridge.
+// routerAddress returns the IPv4 address of the subnet's bridge. It is a /32 in an IPv6-only subnet, because a shorter
+// prefix would make the kernel route the whole shared block to this bridge.
 func (s Subnet) routerAddress() netip.Prefix {
 	if s.ipv6Only() {
 		return hostPrefix(s.Router)
@@ -16,8 +16,8 @@ func (s Subnet) routerAddress() netip.Prefix {
 	return netip.PrefixFrom(s.Router, s.CIDR.Bits())
 }
 
-// routeLinkLocal adds a route for each interface in an IPv6-only subnet, so that the services' IPv4 replies reach the
-// right bridge.
+// routeLinkLocal adds a route for each interface in an IPv6-only subnet, so that IPv4 replies from services such as
+// metadata reach the right bridge.
 func (n *namespaceBuilder) routeLinkLocal() {
 	for _, i := range n.vpc.Interfaces {
 		if linkLocal.Contains(i.PrivateIP) {
@@ -26,8 +26,8 @@ func (n *namespaceBuilder) routeLinkLocal() {
 	}
 }
 
-// ipv6OnlyRules drop all IPv4 packets that would be forwarded from an IPv6-only subnet. Interfaces without
-// SourceDestCheck could otherwise exchange packets between addresses that are not link-local.
+// ipv6OnlyRules drop all IPv4 packets that would be forwarded from an IPv6-only subnet. The general ban on forwarding
+// link-local addresses is not enough, because an interface without SourceDestCheck can use any address.
 func (n *namespaceBuilder) ipv6OnlyRules() (out []string) {
 	for _, s := range n.vpc.Subnets {
 		if s.ipv6Only() {

@@ -23,9 +23,9 @@ type LANInterface struct {
 type LANNamespace struct {
 	Name         string
 	Sysctls      []Sysctl
-	BridgeTables []Table // ebtables, the firewall for Ethernet frames
+	BridgeTables []Table // the tables of ebtables, the firewall for Ethernet frames
 	VLANs        []VLANLink
-	Ports        []LANPort
+	Ports        []LANPort // one for each interface
 	// HostAcceptRules are rules for the host's FORWARD chains. Bridged packets can pass through iptables, so a DROP
 	// policy, such as Docker's, would otherwise block the guests' traffic in the host's bridges.
 	HostAcceptRules [][]string
@@ -35,29 +35,29 @@ type LANNamespace struct {
 // the host itself does not join the VLAN.
 type VLANLink struct {
 	Name   string
-	Parent HostLink
-	ID     int
+	Parent HostLink // the device that carries the tagged frames
+	ID     int      // the VLAN ID
 }
 
-// LANPort connects one guest to a LAN. It is a bridge with two ports: the guest's tap device, and an uplink to the LAN.
+// LANPort connects one guest to a LAN. It is a bridge between two devices: the guest's tap, and an uplink to the LAN.
 type LANPort struct {
-	ENI         string
-	Tap         string
+	ENI         string           // the interface's ID
+	Tap         string           // the name of the host's end of the guest's network card
 	MAC         net.HardwareAddr // the guest's
 	Bridge      Link
-	Uplink      Link     // a macvlan or a veth; its Name is empty while the interface is disconnected
-	Device      HostLink // the macvlan's parent unless VLAN is set, or the bridge that the veth's peer is in
-	VLAN        string   // name of the VLANLink that is the macvlan's parent
+	Uplink      Link     // a macvlan or a veth (a virtual cable); Name is empty while disconnected
+	Device      HostLink // the host's device that Uplink is attached to, directly or through VLAN
+	VLAN        string   // the name of the VLANLink that Uplink is attached to, if any
 	Unconnected string   // why there is no uplink
 }
 
 // KindMacvlan is the Link kind of a macvlan, a virtual device that adds a second MAC address to a physical device.
 const KindMacvlan = "macvlan"
 
-// LANNamespaceName is the network namespace of a host's local network interfaces.
+// LANNamespaceName returns the name of the network namespace for a host's local network interfaces.
 func LANNamespaceName(prefix string) string { return prefixOrDefault(prefix) + "-lan" }
 
-// lanPeerPattern returns the beginning of the names of the veths that Mica attaches to the host's existing bridges.
+// lanVethNamePrefix returns the beginning of the names of the veths that Mica attaches to the host's existing bridges.
 func lanPeerPattern(prefix string) string { return linkTag(prefixOrDefault(prefix)) + "l" }
 
 // LANAcceptRules returns the iptables FORWARD rules that accept packets to and from the veths that Mica attaches to the
@@ -110,8 +110,8 @@ func (n *LANNamespace) connect(p *LANPort, prefix string, i LANInterface, links 
 
 	p.Device, p.Bridge.MTU = device, device.MTU
 	if device.Kind == KindBridge && !needsVLAN {
-		// A bridge without a fixed MAC takes the lowest MAC of its ports. The peer gets a high MAC, so that the host's
-		// bridge keeps its address.
+		// A bridge without a fixed MAC takes the lowest MAC of its ports. So the veth's end in the host's bridge gets a
+		// high MAC, which leaves that bridge's MAC unchanged.
 		p.Uplink = Link{
 			Name: "ve-" + idSuffix(i.ID, 11), Kind: KindVeth, MTU: device.MTU,
 			Peer: lanPeerPattern(prefix) + idSuffix(i.ID, 9), PeerMAC: lanMAC(0xfe, i.ID),
@@ -131,14 +131,14 @@ func (n *LANNamespace) connect(p *LANPort, prefix string, i LANInterface, links 
 	}
 }
 
-// filter returns the ebtables rules for the frames that the guest sends.
+// ebtablesRules returns the ebtables rules for the frames that the guest sends.
 func (p *LANPort) filter(sourceDestCheck bool) []string {
-	// Drop spanning tree frames (BPDUs), because a switch with BPDU guard would turn off the host's port. BGA is their
-	// standard destination, and the second address is that of per-VLAN spanning tree.
+	// Drop spanning tree frames (BPDUs), because many switches react to them by turning off the host's port. BGA is
+	// ebtables' name for their standard destination, and the second address is that of per-VLAN spanning tree.
 	matches := []string{"-d BGA", "-d 01:00:0c:cc:cc:cd"}
 	if sourceDestCheck || p.Uplink.Kind != KindVeth {
-		// Drop frames with a forged source MAC or a VLAN tag, because the uplink sends any frame. On a trunk port, a
-		// tagged frame would enter another VLAN.
+		// Drop frames with a forged source MAC or a VLAN tag, because the uplink sends any frame. If the host's switch
+		// port carries several VLANs, a tagged frame would enter another VLAN.
 		matches = append(matches, "-s ! "+p.MAC.String(), "-p 0x8100", "-p 0x88a8", "-p 0x9100")
 	}
 
@@ -164,13 +164,13 @@ func lanSysctls() []Sysctl {
 	}
 }
 
-// lanMAC returns a stable MAC address with the given first byte.
+// lanMAC derives a MAC address from id, with the given first byte.
 func lanMAC(first byte, id string) net.HardwareAddr {
 	sum := sha256.Sum256([]byte(id))
 	return append(net.HardwareAddr{first}, sum[:5]...)
 }
 
-// Port returns the port of a tap.
+// Port returns the LANPort with the given tap device, or false if there is none.
 func (n LANNamespace) Port(tap string) (LANPort, bool) {
 	i := slices.IndexFunc(n.Ports, func(p LANPort) bool { return p.Tap == tap })
 	if i < 0 {
@@ -179,7 +179,7 @@ func (n LANNamespace) Port(tap string) (LANPort, bool) {
 	return n.Ports[i], true
 }
 
-// Objects lists the kernel objects of one port, with the commands that show them.
+// Objects lists the kernel objects of one LANPort, with the commands that show them.
 func (n LANNamespace) Objects(p LANPort) []Object {
 	link := func(kind, name string) Object {
 		return Object{Kind: kind, Name: name, Check: []string{"ip", "-n", n.Name, "-d", "link", "show", "dev", name}}
@@ -212,7 +212,7 @@ func (n LANNamespace) String() string {
 	return b.String()
 }
 
-// Connection describes how the port reaches its LAN.
+// DescribeConnection says how the guest reaches its LAN, or why it does not.
 func (p LANPort) Connection() string {
 	switch p.Uplink.Kind {
 	case KindVeth:

@@ -14,16 +14,16 @@ type LAN struct {
 
 // HostLink is a network device in the host's own namespace.
 type HostLink struct {
-	Name, Kind string
+	Name, Kind string // Kind is the device's type, such as "bridge" or "vlan"
 	Index, MTU int
-	Master     int // index of the bridge or bond that it is a port of
-	Parent     int // index of the device that a VLAN or macvlan device is on
-	Lower      int // like Parent, but it can be the index of a device in another namespace
+	Master     int // index of the bridge or bond that this device is a member of; 0 if none
+	Parent     int // index of the device that a VLAN or macvlan device is on; 0 if in another namespace
+	Lower      int // like Parent, but also set if that device is in another namespace
 	VLAN       int // the ID of a VLAN device
 	RPFilter   int // reverse path filtering (the sysctl rp_filter): 0 is off, 1 is strict and 2 is loose
 	Ethernet   bool
 	Wireless   bool
-	Up         bool
+	Up         bool // the device is enabled (`ip link set up`)
 	Carrier    bool // the device has a signal, as when a cable is plugged in
 	Addresses  []netip.Prefix
 }
@@ -63,15 +63,16 @@ func (l LAN) resolve(links HostLinks) (device HostLink, needsVLAN bool, err erro
 		needsVLAN = !found
 	}
 
-	// A bridge or bond takes all frames that arrive on its ports, so a macvlan on such a port would not work.
+	// A bridge or bond takes all frames that arrive on its member devices, so a guest attached to a member would
+	// receive nothing.
 	if master, isPort := links.byIndex(device.Master); isPort {
 		return device, false, fmt.Errorf("%s is a port of %s; use %s as the LAN's device", device.Name, master.Name, master.Name)
 	}
 	return device, needsVLAN, nil
 }
 
-// Check returns an error if guests cannot reach the LAN through the host's devices. needsVLAN means that the kernel must
-// support VLAN devices.
+// Check returns an error if guests cannot reach the LAN through the host's devices. needsVLAN means that Mica must
+// create a VLAN device, which requires support in the kernel.
 func (l LAN) Check(links HostLinks) (needsVLAN bool, err error) {
 	device, needsVLAN, err := l.resolve(links)
 	switch {
@@ -85,9 +86,9 @@ func (l LAN) Check(links HostLinks) (needsVLAN bool, err error) {
 	return needsVLAN, nil
 }
 
-// Exposure describes how guests on the LAN could send frames into the underlay, the network that carries the tunnels
-// between hosts. It returns "" if the host's devices show no such path. Tunnels trust source addresses, so such a guest
-// could inject packets into any VPC.
+// UnderlayWarning describes how guests on the LAN could send frames into the underlay, the network that carries the
+// tunnels between hosts. underlay is the host's address there. The result is "" if the host's devices show no such
+// path. Tunnels trust source addresses, so such a guest could inject packets into any VPC.
 func (l LAN) Exposure(links HostLinks, underlay netip.Addr) string {
 	device, needsVLAN, err := l.resolve(links)
 	carrier, found := links.find(func(x HostLink) bool {
@@ -109,8 +110,8 @@ func (l LAN) Exposure(links HostLinks, underlay netip.Addr) string {
 			"source/destination checks %s", device.Name, underlay, vlan, risk)
 	}
 
-	// Linux accepts a packet for any of its addresses on any device, unless reverse path filtering drops it. Loose
-	// filtering does so only on a device without addresses.
+	// Linux accepts a packet for any of its addresses on any device, unless reverse path filtering drops it for
+	// arriving on the wrong device. Loose filtering (2) drops it only if the device has no addresses.
 	if device.RPFilter == 0 || (device.RPFilter == 2 && len(device.Addresses) > 0) {
 		return fmt.Sprintf("the host accepts packets for its underlay address (%s) on %s, because rp_filter is not 1 there, "+
 			"so guests on this LAN %s", underlay, device.Name, risk)
@@ -118,7 +119,8 @@ func (l LAN) Exposure(links HostLinks, underlay netip.Addr) string {
 	return ""
 }
 
-// segment returns the index of the device that carries a device's untagged frames.
+// untaggedDeviceIndex returns the index of the device that carries l's untagged frames. That is l itself, unless l is a
+// macvlan, which adds a MAC address to its parent device.
 func (l HostLink) segment() int {
 	if l.Kind == KindMacvlan && l.Parent != 0 {
 		return l.Parent
@@ -126,8 +128,9 @@ func (l HostLink) segment() int {
 	return l.Index
 }
 
-// vlanBelow returns the ID of the VLAN that upper uses on the same trunk as bridge, or 0 if there is none. The VLAN
-// device can be upper or one of its ports, and its parent can be bridge or one of its ports.
+// vlanOnSameTrunk returns the ID of a VLAN that the device upper uses, if that VLAN's tagged frames also pass through
+// bridge. It returns 0 if there is none. The VLAN device can be upper or a member of upper. Its parent can be bridge or
+// a member of bridge.
 func (h HostLinks) vlanBelow(upper, bridge HostLink) int {
 	for _, l := range h {
 		if l.VLAN == 0 || (l.Index != upper.Index && l.Master != upper.Index) {

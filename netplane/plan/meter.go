@@ -10,19 +10,21 @@ import (
 )
 
 // Meter describes the data transfer that a VPC's namespace counts for usage reports: traffic between availability zones
-// and through NAT gateways. Traffic through the internet gateway is counted too, but needs no description.
+// and through NAT gateways. Traffic through the internet gateway is counted too, but its device has a fixed name and so
+// needs no field here.
 type Meter struct {
-	Zones map[string][]string // the subnets' bridges, by availability zone
-	Peers []MeteredPeer
-	NATs  []net.HardwareAddr // the MACs of the NAT gateways on this host
+	Zones map[string][]string // the names of the subnets' bridges, by availability zone
+	Peers []MeteredPeer       // peered VPCs' subnets to which traffic may cross zones
+	NATs  []net.HardwareAddr  // the MACs of the NAT gateways on this host
 }
 
-// MeteredPeer is a subnet of a peered VPC. Link is the peering's device.
+// MeteredPeer is a subnet of a peered VPC.
 type MeteredPeer struct {
-	Link, Zone string
-	Block      netip.Prefix
+	Link, Zone string       // the device that leads to that VPC, and the subnet's availability zone
+	Block      netip.Prefix // the subnet's IPv4 or IPv6 block
 }
 
+// meter returns the VPC's Meter.
 func (n *namespaceBuilder) meter() Meter {
 	m := Meter{Zones: map[string][]string{}}
 	for _, s := range n.vpc.Subnets {
@@ -55,6 +57,7 @@ func (n *namespaceBuilder) meter() Meter {
 	return m
 }
 
+// write prints the meter as a line of the plan's text, unless it has nothing to count.
 func (m Meter) write(b *strings.Builder) {
 	if len(m.Zones) > 1 || len(m.Peers)+len(m.NATs) > 0 {
 		fmt.Fprintf(b, "  meter zones %v peers %v nat %v\n", m.Zones, m.Peers, m.NATs)

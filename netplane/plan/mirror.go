@@ -8,30 +8,30 @@ import (
 	"strings"
 )
 
-// MirrorPort is the UDP port at which a target receives mirrored packets.
+// MirrorPort is the UDP port to which mirrored packets are sent.
 const MirrorPort = 4789
 
-// MirrorTOS is the type-of-service byte in the outer IP header of mirrored packets, and means low priority. The filters
-// also use it to recognize these packets, so that they are not mirrored again.
+// MirrorTOS is the type-of-service byte in the outer IP header of mirrored packets, and means low priority.
+// Mirror.Filter also uses it to recognize these packets, so that they are not mirrored again.
 const MirrorTOS = 0x04
 
 // MirrorSession copies some of an interface's packets, and sends the copies to a target inside VXLAN packets.
 type MirrorSession struct {
 	ID        string
 	VNI       int              // the VXLAN network identifier of the copies
-	Target    netip.Addr       // invalid if the target no longer exists; nothing is copied then
+	Target    netip.Addr       // receives the copies; invalid if it no longer exists, and nothing is copied then
 	TargetMAC net.HardwareAddr // nil if the target is in another subnet
-	DNS       bool             // the rules also apply to traffic with the VPC's resolver
+	DNS       bool             // Rules also apply to traffic with the VPC's DNS resolver, which is otherwise never copied
 	Rules     []MirrorRule     // in order; a packet that matches no rule is not copied
 }
 
-// MirrorRule selects (Accept) or excludes packets of one direction for mirroring. Source and Destination have the same
-// IP family.
+// MirrorRule selects or excludes packets of one direction for mirroring. Source and Destination have the same IP
+// family.
 type MirrorRule struct {
-	Egress, Accept                bool
-	Protocol                      int // 0 is all
+	Egress, Accept                bool // Egress is for packets that the guest sends; Accept selects, and false excludes
+	Protocol                      int  // the IP protocol number; 0 matches all
 	Source, Destination           netip.Prefix
-	SourcePorts, DestinationPorts *[2]uint16 // inclusive; nil is all
+	SourcePorts, DestinationPorts *[2]uint16 // first and last port; nil matches all
 }
 
 // Mirror is the kernel state for one interface's traffic mirroring. Filters on the guest's tap device copy packets to a
@@ -39,11 +39,11 @@ type MirrorRule struct {
 // their packets are injected at the tap. The VPC therefore treats the copies as the guest's own packets, and applies
 // routes, ACLs and the target's security groups.
 type Mirror struct {
-	Namespace string
-	Link      string     // the veth in the VPC's namespace that leads to Namespace
-	Source    netip.Addr // the interface's private address
-	Resolver  netip.Addr // the address of the VPC's DNS resolver
-	Copies    []MirrorCopy
+	Namespace string       // the name of the namespace that sends the copies
+	Link      string       // the veth in the VPC's namespace that leads to Namespace
+	Source    netip.Addr   // the interface's private address
+	Resolver  netip.Addr   // the address of the VPC's DNS resolver
+	Copies    []MirrorCopy // one for each session, in order
 }
 
 // MirrorCopy is a MirrorSession with the device and next hop that carry its copies.
@@ -53,11 +53,12 @@ type MirrorCopy struct {
 	NextHop net.HardwareAddr // the MAC of the target or of the router
 }
 
-// MirrorNamespace is the namespace from which an interface's mirrored packets are sent.
+// MirrorNamespace returns the name of the namespace from which an interface's mirrored packets are sent.
 func MirrorNamespace(prefix, eniID string) string {
 	return prefixOrDefault(prefix) + "-mirror-" + idSuffix(eniID, 17)
 }
 
+// mirror plans an interface's traffic mirroring. It returns the zero Mirror if there are no sessions.
 func (n *namespaceBuilder) mirror(i Interface) Mirror {
 	if len(i.Mirrors) == 0 {
 		return Mirror{}
@@ -73,7 +74,7 @@ func (n *namespaceBuilder) mirror(i Interface) Mirror {
 	return m
 }
 
-// Active reports whether the port has sessions.
+// Active reports whether the interface has mirror sessions.
 func (m Mirror) Active() bool { return len(m.Copies) > 0 }
 
 // String returns the sessions as text. It includes every value that affects the kernel's state.

@@ -8,34 +8,35 @@ import (
 	"golang.org/x/net/bpf"
 )
 
-// The byte offsets of header fields in an Ethernet frame, and some values of those fields.
+// Names that begin with "at" are the byte offsets of header fields in an Ethernet frame. A final 4 or 6 is the IP
+// version.
 const (
-	atType                      = 12
-	atIP                        = 14
-	atTOS4, atFragment4         = atIP + 1, atIP + 6
+	atType                      = 12                 // the EtherType, which identifies the frame's protocol
+	atIP                        = 14                 // the start of the IP header
+	atTOS4, atFragment4         = atIP + 1, atIP + 6 // the type of service; the flags and fragment offset
 	atProtocol4, atProtocol6    = atIP + 9, atIP + 6
 	atSource4, atDestination4   = atIP + 12, atIP + 16
 	atSource6, atDestination6   = atIP + 8, atIP + 24
-	atPorts6                    = atIP + 40
-	typeIPv4, typeIPv6          = 0x0800, 0x86dd
-	fragmentOffset              = 0x1fff
-	sourcePort, destinationPort = 0, 2 // offsets in the TCP or UDP header
+	atPorts6                    = atIP + 40      // the start of the TCP, UDP or ICMPv6 header
+	typeIPv4, typeIPv6          = 0x0800, 0x86dd // values of the EtherType
+	fragmentOffset              = 0x1fff         // selects the fragment offset at atFragment4
+	sourcePort, destinationPort = 0, 2           // offsets in the TCP or UDP header
 )
 
-// The return values of a BPF filter.
+// The return values of a BPF filter, which are the number of the packet's bytes to keep.
 const skipPacket, selectPacket = 0, 0xffffffff
 
-// A check loads a value from the frame and compares it. Without load instructions, it compares the previous value
-// again. A clause is a list of checks that must all pass.
+// A comparison loads a value from the frame and compares it with val. A clause is a list of comparisons that must all
+// pass.
 type check struct {
-	load []bpf.Instruction
-	cond bpf.JumpTest
+	load []bpf.Instruction // if empty, the previously loaded value is compared again
+	cond bpf.JumpTest      // the operator, such as "equal"
 	val  uint32
 }
 
 // Filter returns the program that selects the frames for the session m.Copies[index]. It is in classic BPF, the
-// kernel's bytecode for packet filters. egress selects the frames that the guest sends. A frame is mirrored only by the
-// first session that accepts it.
+// kernel's bytecode for packet filters. The program is for the frames that the guest sends if egress is set, and for
+// those that it receives otherwise. A frame is mirrored only by the first session that accepts it.
 func (m Mirror) Filter(index int, egress bool) (program []bpf.Instruction) {
 	for _, clause := range slices.Concat(neverMirrored(egress), m.mirroredPacketClauses(egress)) {
 		program = append(program, compileClause(clause, bpf.RetConstant{Val: skipPacket})...)
@@ -51,8 +52,8 @@ func (m Mirror) Filter(index int, egress bool) (program []bpf.Instruction) {
 	return append(program, bpf.RetConstant{Val: skipPacket})
 }
 
-// session compiles one session's rules. The code executes accept if the session accepts the frame. Otherwise the
-// program continues after this code.
+// compileSession compiles one session's rules for one direction. The code executes the instruction accept if the
+// session accepts the frame. Otherwise the program continues after this code.
 func (m Mirror) session(c MirrorCopy, egress bool, accept bpf.Instruction) (code []bpf.Instruction) {
 	var rejections []int
 	reject := func(clause []check) {
@@ -106,8 +107,9 @@ func neverMirrored(egress bool) (clauses [][]check) {
 }
 
 // mirroredPacketClauses returns clauses that match packets which are already copies, so that they are not mirrored
-// again. Outbound copies must go to one of the interface's own targets, so that a guest cannot hide other traffic by
-// imitating them. Inbound copies can have any source, because they may come through a load balancer.
+// again. An outbound packet matches only if it goes to the target of one of the interface's sessions. A guest could
+// otherwise hide traffic by making it look like a copy. Inbound copies can have any source, because they may come
+// through a load balancer.
 func (m Mirror) mirroredPacketClauses(egress bool) (clauses [][]check) {
 	marked := []check{equal(atType, 2, typeIPv4), equal(atProtocol4, 1, ProtocolUDP), masked(atTOS4, 1, 0xfc, MirrorTOS)}
 	laterFragment := masked(atFragment4, 2, fragmentOffset, 0)
@@ -130,6 +132,7 @@ func (m Mirror) mirroredPacketClauses(egress bool) (clauses [][]check) {
 	return clauses
 }
 
+// clause returns the comparisons that match the rule's addresses, protocol and ports.
 func (r MirrorRule) clause() []check {
 	is6 := r.Source.Addr().Is6()
 	clause := append(addressIn(r.Source, false), addressIn(r.Destination, true)...)
@@ -141,7 +144,8 @@ func (r MirrorRule) clause() []check {
 	return slices.Concat(clause, portsIn(is6, sourcePort, r.SourcePorts), portsIn(is6, destinationPort, r.DestinationPorts))
 }
 
-// addressIn returns a clause that matches if the packet's destination address, or else its source address, is in p.
+// addressIn returns a clause that matches if an address of the packet is in p. It tests the destination address if
+// destination is true, and the source address if it is false.
 func addressIn(p netip.Prefix, destination bool) []check {
 	kind, at := uint32(typeIPv4), [2]uint32{atSource4, atDestination4}
 	if p.Addr().Is6() {
@@ -160,8 +164,9 @@ func addressIn(p netip.Prefix, destination bool) []check {
 	return clause
 }
 
-// portsIn returns a clause that matches a range of ports. port is sourcePort or destinationPort. Only the first
-// fragment of a packet has ports, so later fragments do not match.
+// portsIn returns a clause that matches the ports from within[0] to within[1], or all ports if within is nil. port is
+// sourcePortOffset or destinationPortOffset. Only the first fragment of a packet has ports, so later fragments do not
+// match.
 func portsIn(is6 bool, port uint32, within *[2]uint16) (clause []check) {
 	if within == nil {
 		return nil
@@ -176,17 +181,19 @@ func portsIn(is6 bool, port uint32, within *[2]uint16) (clause []check) {
 	return append(clause, check{load, bpf.JumpGreaterOrEqual, uint32(within[0])}, check{nil, bpf.JumpLessOrEqual, uint32(within[1])})
 }
 
+// fieldEquals tests whether the size bytes at offset in the frame equal value.
 func equal(offset uint32, size int, value uint32) check {
 	return check{[]bpf.Instruction{bpf.LoadAbsolute{Off: offset, Size: size}}, bpf.JumpEqual, value}
 }
 
+// maskedFieldEquals is like fieldEquals, but looks only at the bits in mask.
 func masked(offset uint32, size int, mask, value uint32) check {
 	c := equal(offset, size, value)
 	c.load = append(c.load, bpf.ALUOpConstant{Op: bpf.ALUOpAnd, Val: mask})
 	return c
 }
 
-// compileClause returns code that executes the instruction then if all checks pass, and skips it otherwise.
+// compileClause returns code that runs one instruction, the argument then, only if all comparisons in clause pass.
 func compileClause(clause []check, then bpf.Instruction) (code []bpf.Instruction) {
 	left := 1
 	for _, c := range clause {

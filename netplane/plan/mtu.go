@@ -14,13 +14,13 @@ const (
 	TunnelOverhead = 50
 )
 
-// jumbo reports whether guests may use packets above 1500 bytes. The network between the hosts must carry them, and the
-// operator must not have set an MTU below 1500, which overrides the network card's MTU.
+// allowsJumboFrames reports whether guests may use packets above 1500 bytes. That requires a network between the hosts
+// that carries such packets. An operator who sets an MTU below 1500 turns them off, whatever the network carries.
 func (h Host) jumbo() bool { return h.CarriedMTU > ethernetMTU && h.MTU >= ethernetMTU }
 
-// subnetMTU returns the MTU of a subnet's bridge and its ports. A bridge silently drops a frame that is too large, so
-// it must carry the largest frame that a guest may send. If a tunnel packet is too large for the network between the
-// hosts, the host fragments it.
+// subnetMTU returns the MTU of a subnet's bridge and of the devices attached to it. A bridge silently drops a frame
+// that is too large, so it must carry the largest frame that a guest may send. If a tunnel packet is too large for the
+// network between the hosts, the host fragments it.
 func (h Host) subnetMTU() int {
 	if h.jumbo() {
 		return max(h.MTU, JumboMTU)
@@ -28,7 +28,7 @@ func (h Host) subnetMTU() int {
 	return max(h.MTU, ethernetMTU)
 }
 
-// pathMTU returns the size of the largest packet that reaches any interface of a VPC or its peers without
+// pathMTU returns the size of the largest packet that reaches any interface of a VPC, or of a peered VPC, without
 // fragmentation.
 func (h Host) pathMTU() int {
 	if h.jumbo() {
@@ -37,9 +37,10 @@ func (h Host) pathMTU() int {
 	return h.MTU
 }
 
-// tooBigFrames returns the ebtables rules that let a tunnel device's ICMP errors reach the router. If a packet is too
-// large and must not be fragmented, the device sends an error to the packet's source MAC. For a routed packet, that is
-// the router's MAC. The exception is safe, because FORWARD passes only errors about tracked connections.
+// packetTooBigRules returns the ebtables rules that let a tunnel device's ICMP errors reach the VPC's router. If a
+// packet is too large and must not be fragmented, the device sends an error to the packet's source MAC. For a routed
+// packet, that is the router's MAC, to which a tunnel may not normally send. This exception is safe, because iptables
+// forwards only errors about known connections.
 func (n *namespaceBuilder) tooBigFrames() []string {
 	const rule = "-p %s -d %s -i vx-+ %s -j ACCEPT"
 
@@ -50,7 +51,7 @@ func (n *namespaceBuilder) tooBigFrames() []string {
 	return out
 }
 
-// tooBig has the type and code of each IP family's "packet too big" ICMP error.
+// packetTooBigICMP has the type and code of each IP family's "packet too big" ICMP error.
 var tooBig = [...]Rule{IPv4: {ICMPType: 3, ICMPCode: 4}, IPv6: {ICMPType: 2, ICMPCode: -1}}
 
 // headerSizes has the combined size of the IP and TCP headers, without options, for each IP family.

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// DefaultPrefix begins the names of Mica's namespaces, links and chains if Host.Prefix is empty.
+// DefaultPrefix begins the names of Mica's namespaces, network devices and firewall chains if Host.Prefix is empty.
 const DefaultPrefix = "mica"
 
 // idSuffix returns the last n hex digits of a resource ID, padded with zeros on the left. Device names use it, because
@@ -21,9 +21,9 @@ func idSuffix(id string, n int) string {
 	return id[len(id)-n:]
 }
 
-// linkTag returns the short form of a prefix that begins device names in the host's namespace. A long prefix is hashed,
-// because device names have at most 15 characters. A prefix with a dash is hashed too, so that its devices cannot be
-// mistaken for those of a shorter prefix.
+// shortPrefix returns the short form of Host.Prefix that begins device names in the host's namespace. A long prefix is
+// hashed, because device names have at most 15 characters. A prefix with a dash is hashed too, so that the devices of
+// "a-b" cannot be mistaken for those of "a", whose names begin with "a-".
 func linkTag(prefix string) string {
 	if len(prefix) <= 4 && !strings.Contains(prefix, "-") {
 		return prefix
@@ -32,26 +32,27 @@ func linkTag(prefix string) string {
 	return "m" + hex.EncodeToString(sum[:])[:4]
 }
 
-// NamespaceName is the network namespace of a VPC.
+// NamespaceName returns the name of a VPC's network namespace.
 func NamespaceName(prefix, vpcID string) string { return prefixOrDefault(prefix) + "-" + vpcID }
 
-// BridgeName is the bridge of a subnet, inside the VPC's namespace.
+// BridgeName returns the name of a subnet's bridge, inside the VPC's namespace.
 func BridgeName(subnetID string) string { return "br-" + idSuffix(subnetID, 11) }
 
-// TunnelName is the VXLAN device of a subnet, inside the VPC's namespace.
+// TunnelName returns the name of the VXLAN device that connects a subnet's bridge to other hosts.
 func TunnelName(subnetID string) string { return "vx-" + idSuffix(subnetID, 11) }
 
-// TapName returns the name of an interface's tap device. The name includes the prefix, because a tap is created in the
-// host's namespace, next to other software's devices.
+// TapName returns the name of an interface's tap device, the host's end of a guest's network card. The name includes
+// the prefix, because a tap is created in the host's namespace, next to other software's devices.
 func TapName(prefix, eniID string) string { return TapPattern(prefix) + idSuffix(eniID, 9) }
 
-// TapPattern returns the beginning of the names of Mica's taps. Nine hex digits follow it.
+// TapNamePrefix returns the beginning of the names of Mica's taps. Nine hex digits follow it.
 func TapPattern(prefix string) string { return linkTag(prefixOrDefault(prefix)) + "t" }
 
-// GatewayPattern returns the beginning that all results of GatewayName share.
+// GatewayNamePrefix returns the beginning that all results of GatewayName share.
 func GatewayPattern(prefix string) string { return linkTag(prefixOrDefault(prefix)) + "-" }
 
-// GatewayName returns the name of the host's end of the veth pair that connects it to a VPC's namespace.
+// GatewayName returns the name of the host's end of the veth pair (a virtual cable) between the host and a VPC's
+// namespace.
 func GatewayName(prefix, vpcID string) string {
 	return GatewayPattern(prefix) + idSuffix(vpcID, 9)
 }

@@ -8,15 +8,16 @@ import (
 	"slices"
 )
 
-// The names of ipsets. A namespace also has a set for each security group, subnet and prefix list.
+// The names of ipsets, the kernel's address sets that firewall rules can match. A namespace also has a set for each
+// security group, subnet and prefix list.
 const (
 	setLocal  = "local"  // private addresses of interfaces on this host
-	setPublic = "public" // local addresses that have a working public address
+	setPublic = "public" // those addresses in setLocal that have a working public address
 	setRemote = "remote" // private addresses of interfaces on other hosts
 )
 
-// build plans the VPC's namespace in n.out, and adds the host's end of its gateway to root. It plans IPv4 first, and
-// then IPv6 if the VPC has an IPv6 block.
+// build plans the VPC's namespace in n.out, and adds the host's end of the internet gateway to root, the plan of the
+// host's own namespace. It plans IPv4 first, and then IPv6 if the VPC has an IPv6 block.
 func (n *namespaceBuilder) build(root *HostNamespace) {
 	whole := n.vpc.withGateway6(n.host.Outside6)
 	n.vpc = whole.view(IPv4)
@@ -34,8 +35,8 @@ func (n *namespaceBuilder) build(root *HostNamespace) {
 	n.buildForwarders()
 	n.clampMSS()
 
-	// Flow logs need conntrack to count each connection's packets and bytes. The setting is always in the plan, so that
-	// the kernel stops counting when the last flow log is deleted.
+	// Flow logs need the kernel's connection tracker (conntrack) to count each connection's packets and bytes. The
+	// setting is always in the plan, so that the kernel stops counting when the last flow log is deleted.
 	counters := Sysctl{Path: "net/netfilter/nf_conntrack_acct", Value: "0", Optional: true}
 	if n.vpc.LogFlows {
 		n.out.Tables[0] = logRejects(n.out.Tables[0])
@@ -43,7 +44,8 @@ func (n *namespaceBuilder) build(root *HostNamespace) {
 	}
 	n.out.Sysctls = append(n.out.Sysctls, counters)
 
-	// The service addresses are on the loopback device. Each subnet is a bridge that has the router's address.
+	// The addresses of the metadata, time and DNS services are on the loopback device. Each subnet is a bridge that has
+	// the router's address.
 	n.out.Links = append(n.out.Links, Link{Name: "lo", Kind: KindLoopback, MTU: 65536})
 	for _, a := range n.serviceAddresses() {
 		n.out.Addresses = append(n.out.Addresses, Address{"lo", hostPrefix(a)})
@@ -54,8 +56,8 @@ func (n *namespaceBuilder) build(root *HostNamespace) {
 		n.out.Addresses = append(n.out.Addresses, Address{br, s.routerAddress()})
 	}
 
-	// Each interface is a bridge port. Permanent neighbour entries let the router and proxy ARP find its MAC without
-	// asking the guest.
+	// Each interface is a port of its subnet's bridge. With a permanent neighbour (ARP) entry, the router knows its MAC
+	// without asking the guest, and the bridge can answer other guests' ARP requests for it.
 	for _, i := range n.vpc.Interfaces {
 		if known := n.knownGroups(i); len(known) == 0 && !i.NAT {
 			n.warn("%s: none of its security groups %q is defined, so it is unreachable", i.ID, i.Groups)
@@ -88,7 +90,7 @@ func (n *namespaceBuilder) build(root *HostNamespace) {
 	}
 }
 
-// hasOverlay reports whether a subnet can have a VXLAN tunnel to other hosts.
+// canTunnel reports whether a subnet can have a VXLAN tunnel to other hosts.
 func (n *namespaceBuilder) hasOverlay(s Subnet) bool { return s.VNI > 0 && n.host.Underlay.IsValid() }
 
 // buildTunnels gives each subnet a VXLAN device, if the VPC or a peered VPC has interfaces on other hosts. Every host
@@ -136,8 +138,8 @@ func namespaceSysctls() []Sysctl {
 		{Path: "net/bridge/bridge-nf-call-arptables", Value: "0"},
 		{Path: "net/bridge/bridge-nf-call-ip6tables", Value: "0"},
 		{Path: "net/bridge/bridge-nf-filter-vlan-tagged", Value: "0"},
-		// Reverse path filtering is off. The sets of address and MAC pairs are stricter, and they exempt interfaces
-		// without SourceDestCheck.
+		// Reverse path filtering, the kernel's check for forged source addresses, is off. The firewall checks each
+		// source address together with its MAC. That is stricter, and can exempt interfaces without SourceDestCheck.
 		{Path: "net/ipv4/conf/all/rp_filter", Value: "0"},
 		{Path: "net/ipv4/conf/default/rp_filter", Value: "0"},
 		// Only route tables may choose a packet's path, so ICMP redirects and source routing are off.
@@ -155,10 +157,10 @@ func namespaceSysctls() []Sysctl {
 		{Path: "net/ipv6/conf/default/disable_ipv6", Value: "1", Optional: true},
 		// Treat a TCP segment without a conntrack entry as a new connection, so that the server's reset can return.
 		{Path: "net/netfilter/nf_conntrack_tcp_loose", Value: "1"},
-		// If a guest routes a connection, conntrack sees each segment twice. The second pass can be outside the TCP
-		// window, and must not count as invalid.
+		// If a guest acts as a router for a connection, conntrack sees each segment twice. The second pass can be
+		// outside the TCP window, and must not count as invalid.
 		{Path: "net/netfilter/nf_conntrack_tcp_be_liberal", Value: "1"},
-		// EC2's idle timeouts, in seconds. Linux's default for a UDP stream is shorter.
+		// Forget idle connections after as many seconds as EC2 does. Linux's default for a UDP stream is shorter.
 		{Path: "net/netfilter/nf_conntrack_tcp_timeout_established", Value: "432000"},
 		{Path: "net/netfilter/nf_conntrack_udp_timeout", Value: "30"},
 		{Path: "net/netfilter/nf_conntrack_udp_timeout_stream", Value: "180"},
@@ -177,8 +179,8 @@ func (n *namespaceBuilder) serviceAddresses() []netip.Addr {
 	return out
 }
 
-// sets returns the namespace's IPv4 ipsets. Rules match these sets instead of single addresses, so most launches only
-// add members.
+// sets returns the namespace's IPv4 ipsets. Rules match these sets instead of single addresses, so launching an
+// instance usually adds set members and changes no rule.
 func (n *namespaceBuilder) sets() []Set {
 	local := Set{Name: setLocal, Type: SetHashIP}
 	public := Set{Name: setPublic, Type: SetHashIP}
@@ -243,14 +245,14 @@ func (n *namespaceBuilder) referencedPrefixLists() []string {
 	return sortedKeys(named)
 }
 
-// listMembers returns the ipset members for a prefix list.
+// prefixListMembers returns the ipset members for the CIDR blocks of the prefix list with the given ID.
 func (n *namespaceBuilder) listMembers(id string) []Member {
 	seen := map[netip.Prefix]bool{}
 	for _, c := range n.vpc.prefixes(id) {
 		switch {
 		case !c.IsValid() || c.Addr().Is4In6():
 			n.warn("%s: %v is skipped: it is not a valid block", id, c)
-		case c.Bits() == 0 && n.family == IPv6: // an ipset cannot hold a /0, so it is split into halves
+		case c.Bits() == 0 && n.family == IPv6: // an ipset cannot hold a /0, so the block is split into halves
 			seen[netip.MustParsePrefix("::/1")], seen[netip.MustParsePrefix("8000::/1")] = true, true
 		case c.Bits() == 0:
 			seen[netip.MustParsePrefix("0.0.0.0/1")], seen[netip.MustParsePrefix("128.0.0.0/1")] = true, true
@@ -278,8 +280,8 @@ func (v VPC) prefixes(list string) []netip.Prefix {
 // pairsSet returns the name of the ipset that holds the (address, MAC) pairs of a subnet's local interfaces.
 func pairsSet(subnetID string) string { return "pairs-" + idSuffix(subnetID, 11) }
 
-// buildGateway connects the namespace to the host with a veth pair. Each end has a permanent neighbour entry for the
-// other, so the link needs no ARP.
+// buildGateway plans the internet gateway, a veth pair (a virtual cable) between the namespace and the host. Each end
+// has a permanent neighbour entry for the other, so the link needs no ARP.
 func (n *namespaceBuilder) buildGateway(root *HostNamespace) {
 	link := n.gatewayLink()
 	name, outer, inner := link.Name, link.MAC, link.PeerMAC
@@ -301,7 +303,7 @@ func (n *namespaceBuilder) buildGateway(root *HostNamespace) {
 	}
 }
 
-// gatewayLink is the host's end of the veth pair to the namespace.
+// gatewayLink returns the host's end of the veth pair between the host and the namespace.
 func (n *namespaceBuilder) gatewayLink() Link {
 	return Link{
 		Name: GatewayName(n.host.Prefix, n.vpc.ID), Kind: KindVeth, MAC: derivedMAC(n.host.Prefix, n.vpc.ID, "host"), MTU: n.host.MTU,

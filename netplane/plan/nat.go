@@ -8,7 +8,7 @@ import (
 )
 
 // ServiceNamespace is a network namespace that is attached to a subnet's bridge in place of a guest. It runs a NAT
-// gateway, a load balancer node, an endpoint, a mount target or a VPN server.
+// gateway, a load balancer node, a VPC or Instance Connect endpoint, a file system's NFS mount target or a VPN server.
 //
 // A NAT gateway replaces the source of each packet with its own private address, and sends the packet back to the VPC's
 // router. The internet gateway then translates that address like any other. The namespace has its own connection
@@ -16,29 +16,30 @@ import (
 type ServiceNamespace struct {
 	Name    string // the namespace's name: <prefix>-eni-...
 	VPC     string // the name of the VPC's namespace
-	Port    string // the bridge port in the VPC's namespace; the other end of that veth is eth0
-	ENI     string
+	Port    string // the device in the subnet's bridge; a veth (virtual cable) joins it to eth0
+	ENI     string // the ID of the service's network interface
 	MTU     int
 	Sysctls []Sysctl
-	Tables  []Table
-	Link    Link // eth0
-	Address netip.Prefix
-	Route   Route // the default route, via the VPC's router
-	Router  Neighbour
+	Tables  []Table      // iptables and ip6tables
+	Link    Link         // eth0, the namespace's device in the VPC
+	Address netip.Prefix // the IPv4 address of eth0
+	Route   Route        // the default route, via the VPC's router
+	Router  Neighbour    // the permanent ARP entry for the VPC's router
 	IPv6    []netip.Addr // the IPv6 addresses of eth0
-	// Relays is set for a load balancer node that keeps client addresses (a Forwarder). RelayRange is then local in the
-	// namespace. A connection from that range gets its original destination as its source address, unless the nat table
-	// has translated the source. See node.go.
+	// Relays is set for a load balancer node whose targets see the clients' addresses. Its proxy then connects to the
+	// client's address, from an address in RelayRange that encodes the target. NAT makes the target the destination and
+	// the client the source. Setting Relays makes RelayRange local in the namespace, and adds the rule that changes the
+	// source.
 	Relays   bool
-	LinkEnds []LinkEnd  // its ends of PrivateLink connections (see ServiceLink)
+	LinkEnds []LinkEnd  // its ends of the PrivateLink connections between endpoints and load balancers
 	VPN      *VPNServer // nil unless it is a Client VPN server
 }
 
 // ServiceNamespaceName returns the name of an interface's ServiceNamespace.
 func ServiceNamespaceName(prefix, eniID string) string { return prefixOrDefault(prefix) + "-" + eniID }
 
-// serviceNamespace plans the namespace behind an interface. Its address is a /32 and its only neighbour is the router,
-// so it needs no ARP.
+// serviceNamespace plans the namespace behind an interface. Its address is a /32, so it sends every packet to the
+// router. The router's MAC is configured, so it needs no ARP.
 func (n *namespaceBuilder) serviceNamespace(i Interface) ServiceNamespace {
 	s, _ := n.vpc.subnet(i.SubnetID)
 	return ServiceNamespace{
@@ -90,7 +91,7 @@ func serviceTables(i Interface) []Table {
 		}}}
 	}
 
-	// A NAT gateway only forwards, and gives each connection its own address as the source.
+	// A NAT gateway only forwards, and replaces each connection's source with the gateway's address.
 	return []Table{
 		{Name: "filter", Chains: []Chain{
 			{Name: "INPUT", Policy: "DROP"},
@@ -116,8 +117,8 @@ func serviceTables(i Interface) []Table {
 	}
 }
 
-// udpTable returns the nat table with which a load balancer node sends each new UDP flow to a random target of its
-// listener port.
+// udpTable returns the nat table with which a load balancer node sends each new UDP flow to a random target. targets
+// lists the candidates for each port that the node listens on.
 func udpTable(targets map[uint16][]netip.AddrPort) Table {
 	var rules []string
 	for _, port := range slices.Sorted(maps.Keys(targets)) {
@@ -135,12 +136,13 @@ func udpTable(targets map[uint16][]netip.AddrPort) Table {
 	}}
 }
 
-// serviceSysctls returns the kernel settings of a ServiceNamespace. It forwards packets out of the device on which they
-// arrived, so it must not send ICMP redirects. namespaceSysctls explains the other settings.
+// serviceSysctls returns the kernel settings of a ServiceNamespace. ICMP redirects are off, because the namespace
+// forwards packets out of the device on which they arrived, which would normally cause one. So are reverse path
+// filtering, source routing, ARP replies and IPv6.
 func serviceSysctls(i Interface) []Sysctl {
-	// With tcp_loose, conntrack also tracks a connection that it first sees in the middle. NAT gateways and VPN servers
-	// need that so that the client gets a reset. The other services are the segment's destination, and send the reset
-	// themselves.
+	// With tcp_loose, the kernel also tracks a TCP connection that it first sees in the middle. NAT gateways and VPN
+	// servers need that in order to answer such a segment with a reset. The other services are the segment's
+	// destination, so their TCP stack sends the reset.
 	loose := "0"
 	if i.NAT || i.ClientVPN != nil {
 		loose = "1"

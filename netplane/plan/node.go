@@ -5,18 +5,19 @@ import (
 	"net/netip"
 )
 
-// This file plans the NAT rules of a load balancer node, which runs HAProxy in its own network namespace.
+// This file plans the NAT rules of a load balancer node: one of the load balancer's interfaces, with HAProxy running
+// behind it in a separate network namespace.
 //
-// A target may need to see the client's address, but HAProxy would need root to connect from that address. So HAProxy
-// connects *to* the client's address, *from* an address that encodes the target (RelayAddress). NAT then makes the
-// target the destination, and the client the source (ADR 206).
+// A target (backend server) may need to see the client's address, but HAProxy would need root to connect from that
+// address. So HAProxy connects *to* the client's address, *from* an address that encodes the target (RelayAddress). NAT
+// then makes the target the destination, and the client the source (ADR 206).
 
 // RelayRange contains all results of RelayAddress. These addresses are local in the node's namespace, and never leave
 // it.
 var RelayRange = netip.MustParsePrefix("240.0.0.0/4")
 
-// markRelayed marks a connection from RelayRange that NAT has directed to its target. The marks of ServiceLinks are
-// higher, so they do not collide with it.
+// markRelayed is the number (connection mark) that tags a connection from RelayRange once NAT has directed it to its
+// target. The node's PrivateLink connections have higher marks, so the two cannot collide.
 const markRelayed = 1
 
 // RelayAddress returns the address in RelayRange that encodes an IPv4 target. Different private addresses give
@@ -34,8 +35,8 @@ type BalancerRules struct {
 	ClientIPUDPPorts []uint16
 	// Relayed are the targets that HAProxy reaches through their RelayAddress.
 	Relayed []netip.Addr
-	// ClientIPTargets are the targets that can see the client's address, because their hosts return replies to the
-	// node. All other targets see the node's address.
+	// ClientIPTargets are the targets that can see the client's address, because the machines that run them divert
+	// their replies back to the node. All other targets see the node's address.
 	ClientIPTargets []netip.Addr
 
 	TCP         []TCPGroup // the target groups for TCP
@@ -45,8 +46,8 @@ type BalancerRules struct {
 // Empty reports whether the node needs no rules.
 func (s BalancerRules) Empty() bool { return len(s.UDP)+len(s.Relayed)+len(s.TCP) == 0 }
 
-// chainClient has the rules that preserve a client's address. All other connections get the node's address as their
-// source (masquerading).
+// chainPreserveClientIP is the nat chain that leaves the client's address as a connection's source. Connections that it
+// does not handle get the node's address as their source (masquerading).
 const chainClient = "client"
 
 // Table returns the node's iptables nat table. node is its private address.
@@ -77,7 +78,7 @@ func (s BalancerRules) preserveClientIPs(t *Table) {
 
 	t.add(chainClient,
 		fmt.Sprintf("-m conntrack --ctorigdst %s -j RETURN", linkLocal), // PrivateLink clients are masqueraded
-		fmt.Sprintf("-s %s -j ACCEPT", RelayRange))                      // see ServiceNamespace.Relays
+		fmt.Sprintf("-s %s -j ACCEPT", RelayRange))                      // an nftables rule makes the client the source
 
 	// Choose a random source port. With the client's own port, the target could not tell its flows through two nodes
 	// apart.
@@ -86,8 +87,9 @@ func (s BalancerRules) preserveClientIPs(t *Table) {
 	}
 }
 
-// completeBalancerNodes adds the rules for Forwarders and ServiceLinks to the service namespaces. A link can connect
-// two VPCs, so this runs after all VPCs are planned.
+// completeBalancerNodes adds two things to the load balancers' namespaces: the settings for preserving client
+// addresses, and the PrivateLink links to endpoints. A link can connect two VPCs, so this runs after all VPCs are
+// planned.
 func completeBalancerNodes(d *Desired) {
 	services := map[string]*ServiceNamespace{}
 	for i := range d.Services {

@@ -1,6 +1,7 @@
 package plan
 
-// This file has the NAT rules with which a load balancer node forwards TCP connections in the kernel, without HAProxy.
+// This file has the NAT rules with which a load balancer node (one of its interfaces) forwards TCP connections in the
+// kernel. Connections that these rules do not take go to the node's HAProxy process.
 
 import (
 	"fmt"
@@ -8,7 +9,7 @@ import (
 	"net/netip"
 )
 
-// A TCPGroup is a target group of a network load balancer.
+// A TCPGroup is a target group, a set of servers among which a network load balancer distributes connections.
 type TCPGroup struct {
 	Name        string
 	Ports       []uint16         // the listener ports that the kernel serves; HAProxy serves all others
@@ -17,13 +18,14 @@ type TCPGroup struct {
 	KeepsClient bool             // targets see the client's address
 }
 
-// ChainListeners is the nat chain whose rules count new connections. It is not rewritten when targets change, so its counters continue.
+// ChainListeners is the nat chain that passes each new connection to its group's chain. Its rules also count those
+// connections. It is not rewritten when targets change, so the counters are not reset.
 const ChainListeners = "listeners"
 
-// markGroup is a bit that is set in every TCPGroup's connection mark, and in no other mark of a node.
+// groupMarkBit is set in every result of TCPGroup.Mark, and in no other connection mark that a node uses.
 const markGroup = 1 << 31
 
-// sourcePorts is Linux's range of ephemeral ports, which HAProxy uses. NAT uses it too, so that one network ACL entry
+// ephemeralPorts is Linux's range of ephemeral ports, which HAProxy uses. NAT uses it too, so that one network ACL entry
 // admits both.
 const sourcePorts = "32768-60999"
 
@@ -33,8 +35,9 @@ func (g TCPGroup) Mark() uint32 { return crc32.ChecksumIEEE([]byte(g.Name)) | ma
 // Chain returns the name of the nat chain that chooses one of the group's targets.
 func (g TCPGroup) Chain() string { return fmt.Sprintf("group-%x", g.Mark()) }
 
-// addTCP adds the rules that forward connections to the node's own address. Connections from a ServiceLink go to
-// HAProxy instead, because they already use the connection mark for routing.
+// addTCP adds the rules that forward to a target the connections that arrive at the address node. Connections that come
+// through PrivateLink go to HAProxy instead. A connection has only one mark, and theirs already selects the route for
+// replies.
 func (s BalancerRules) addTCP(t *Table, node netip.Addr) {
 	for _, g := range s.TCP {
 		if len(g.Ports) == 0 {
@@ -52,8 +55,8 @@ func (s BalancerRules) addTCP(t *Table, node netip.Addr) {
 			t.add(g.Chain(), fmt.Sprintf("-p tcp %s-j DNAT --to-destination %s", turn, to))
 		}
 
-		// Keep the client's address, but choose a random port, so that the target can tell connections through two
-		// nodes apart.
+		// Leave the client's address as the source, but choose a random port. A client can use the same port through
+		// two nodes, and the target could not tell those connections apart.
 		if g.KeepsClient {
 			t.add(chainClient, fmt.Sprintf("-p tcp -m connmark --mark %#x -j SNAT --to-source :%s --random", g.Mark(), sourcePorts))
 		}
@@ -77,11 +80,12 @@ func (s BalancerRules) Sysctls() []Sysctl {
 		// HAProxy's connections are tracked too. Their entries must outlive HAProxy's idle timeout, so that it can
 		// still close them.
 		{Path: tcp + "timeout_established", Value: fmt.Sprint(s.IdleSeconds + 2)},
-		// A closed connection holds its source port. With the default of 120 s, a target would get only 235 connections a second.
+		// A closed connection's source port cannot be reused until its entry expires. With the default of 120 s, the
+		// ephemeral ports would last for only 235 connections a second to a target.
 		{Path: tcp + "timeout_time_wait", Value: "2"},
 		{Path: tcp + "timeout_close", Value: "2"},
-		// Accept segments outside the TCP window. They would otherwise stay untranslated, and the node would answer
-		// them with a reset.
+		// Accept segments outside the TCP window. By default, NAT skips such a segment, so the node would take it as
+		// its own and answer with a reset.
 		{Path: tcp + "be_liberal", Value: "1"},
 	}
 }

@@ -8,17 +8,17 @@ import (
 
 // Object is a kernel object of the plan, such as a device or a chain, that an operator can inspect.
 type Object struct {
-	Kind, Name string
-	// Check is the command that shows the object. If the object does not exist, the command fails or, if NeedsOutput is
-	// set, prints nothing.
+	Kind, Name string // Kind is a word such as "bridge" or "chain"
+	// ShowCommand is the command that shows the object. It normally fails if the object does not exist.
 	Check       []string
-	NeedsOutput bool
+	NeedsOutput bool // ShowCommand succeeds even without the object, and then prints nothing
 }
 
-// Command returns Check as a command line.
+// Command returns ShowCommand as a command line.
 func (o Object) Command() string { return strings.Join(o.Check, " ") }
 
-// Objects lists the kernel objects that belong to one interface, or to the whole VPC if eniID is empty.
+// Objects lists the kernel objects that belong to one interface in the VPC's namespace n, or to the whole VPC if eniID
+// is empty.
 func (d Desired) Objects(n Namespace, eniID string) []Object {
 	inside := func(args ...string) []string { return append([]string{"ip", "netns", "exec", n.Name}, args...) }
 	out := []Object{{Kind: "namespace", Name: n.Name, Check: []string{"ip", "-n", n.Name, "link", "show"}}}

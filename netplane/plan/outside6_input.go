@@ -10,9 +10,9 @@ type Outside6 struct {
 	Pool netip.Prefix
 	// Uplinks are the host's devices through which guests may open IPv6 connections.
 	Uplinks []string
-	// LANPrefix is the current /64 of the host's device LANLink. Mode6LAN passes no traffic without it.
+	// LANPrefix is the LAN's current /64 prefix. Mode6LAN passes no traffic without it.
 	LANPrefix netip.Prefix
-	LANLink   string
+	LANLink   string // the name of the host's device on that LAN
 	// LANIDs maps each guest address to the low 64 bits of its address in LANPrefix. An address without an entry cannot
 	// reach the outside.
 	LANIDs map[netip.Addr]uint64
@@ -26,7 +26,7 @@ type Mode6 string
 
 // The values of Mode6.
 const (
-	Mode6Off    Mode6 = "off"
+	Mode6Off    Mode6 = "off"    // no IPv6 traffic with the outside
 	Mode6Routed Mode6 = "routed" // the site's routers have routes to the VPCs' blocks, so nothing is translated
-	Mode6LAN    Mode6 = "lan"    // addresses are translated into the LAN's /64, where the host answers for them
+	Mode6LAN    Mode6 = "lan"    // guests appear with addresses in LANPrefix, and the host translates them
 )

@@ -8,15 +8,14 @@ import (
 	"slices"
 )
 
-// peerNextHop is the next hop of routes to a peered VPC. No device has this address. A permanent neighbour entry maps
-// it to the other end of the peering's link.
+// peerNextHop is the next hop of routes to a peered VPC. No device has this address. A permanent neighbour (ARP) entry
+// maps it to the MAC at the other end of the link between the two VPCs.
 var peerNextHop = netip.MustParseAddr("169.254.0.3")
 
-// The chains for packets from peered VPCs. chainPeered (filter table) requires a route back to the peer. chainPeerOnly
-// (raw table) admits only packets between the two VPCs' addresses.
+// The iptables chains for packets from peered VPCs.
 const (
-	chainPeered   = "peered"
-	chainPeerOnly = "peers"
+	chainPeered   = "peered" // requires that the destination's subnet has a route back to the sender's VPC
+	chainPeerOnly = "peers"  // admits only packets between the two VPCs' addresses
 )
 
 // PeeringName returns the name of a peering's device, which is the same in both VPCs' namespaces.
@@ -42,8 +41,8 @@ func (p PeerLink) String() string {
 }
 
 // checkPeerings removes invalid peerings, such as those between VPCs with overlapping addresses. It also removes,
-// without a warning, a peering whose other side is missing from the host's input. Routes to a removed peering drop
-// their packets.
+// without a warning, a peering whose other VPC is missing from the host's input. Routes to a removed peering drop their
+// packets. local records the device names that are in use in the namespace.
 func (n *namespaceBuilder) checkPeerings(local claims) {
 	var kept []Peering
 	for _, p := range n.vpc.Peerings {
@@ -69,8 +68,8 @@ func (n *namespaceBuilder) checkPeerings(local claims) {
 	n.vpc.Peerings = kept
 }
 
-// buildPeerings adds a neighbour entry for the far end of each peering. The links belong to two namespaces, so
-// peerLinks plans them separately.
+// buildPeerings adds a neighbour entry for the far end of each peering. It does not add the veth pairs: each belongs to
+// two namespaces, so peerLinks plans them separately.
 func (n *namespaceBuilder) buildPeerings() {
 	for _, p := range n.vpc.Peerings {
 		n.out.Neighbours = append(n.out.Neighbours, Neighbour{PeeringName(p.ID), n.peerNextHop(), peerMAC(n.host.Prefix, p.ID, p.VPC)})
@@ -84,6 +83,7 @@ func (n *namespaceBuilder) peerNextHop() netip.Addr {
 	return peerNextHop
 }
 
+// peerMAC returns the MAC of a peering's device in the given VPC.
 func peerMAC(prefix, peering, vpc string) net.HardwareAddr { return derivedMAC(prefix, peering, vpc) }
 
 // peerLinks returns one link for each peering whose two namespaces are in the plan.
@@ -105,9 +105,10 @@ func peerLinks(h Host, namespaces []Namespace) []PeerLink {
 	return out
 }
 
-// peerOnlyRules admit a packet from a peering only if it goes from the peer's addresses to this VPC's addresses. A
-// packet that continues to another host is not tracked, because its replies cross the peering on that host and never
-// pass here. The destination's host checks its ingress rules.
+// peerAddressRules admit a packet from a peering only if it goes from the peered VPC's addresses to this VPC's
+// addresses. If its destination is on another host, the packet is exempt from connection tracking, because the replies
+// cross the peering on the destination's host and never pass here. That host also checks the destination's security
+// groups.
 func (n *namespaceBuilder) peerOnlyRules() []string {
 	var out []string
 	for _, p := range n.vpc.Peerings {
@@ -124,8 +125,9 @@ func (n *namespaceBuilder) peerOnlyRules() []string {
 	return append(out, "-j DROP")
 }
 
-// peeredRules admit a packet from a peer only if the destination's subnet would route the reply to that peer. Two peers
-// may use the same addresses, and this ensures that a subnet hears each address from only one of them.
+// peerReturnRouteRules admit a packet from a peered VPC only if the destination's subnet would route the reply to that
+// VPC. Two peered VPCs may use the same addresses, and this ensures that a subnet accepts each address from only one of
+// them.
 func (n *namespaceBuilder) peeredRules() []string {
 	// Peering is not transitive: the packet must be for one of this VPC's subnets.
 	out := []string{"! -o br-+ -j DROP"}
@@ -151,7 +153,7 @@ func (n *namespaceBuilder) peeredRules() []string {
 	return append(out, "-j DROP")
 }
 
-// peeringFor returns the peering through which a subnet reaches an address of another VPC.
+// peeringFor returns the peering through which a subnet reaches an address of another VPC, or false if there is none.
 func (v VPC) peeringFor(s Subnet, a netip.Addr) (Peering, bool) {
 	h := v.lookupRoute(s, a)
 	i := slices.IndexFunc(v.Peerings, func(p Peering) bool { return p.ID == h.ID })

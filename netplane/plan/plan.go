@@ -24,7 +24,7 @@ var (
 	// TimeAddress is where the time service listens, on UDP port 123.
 	TimeAddress = netip.MustParseAddr("169.254.169.123")
 	// hostNextHop and vpcNextHop stand for the two ends of the link between the host and a VPC's namespace. No device
-	// has these addresses. Routes use them as next hops, and permanent neighbour entries supply their MACs.
+	// has these addresses. Routes use them as next hops, and permanent neighbour (ARP) entries supply their MACs.
 	hostNextHop = netip.MustParseAddr("169.254.0.1")
 	vpcNextHop  = netip.MustParseAddr("169.254.0.2")
 
@@ -34,12 +34,13 @@ var (
 
 // IPv6 addresses inside the namespace of a VPC that has an IPv6 block.
 var (
-	// MetadataAddress6, DNSAddress6 and TimeAddress6 are on lo, like their IPv4 counterparts.
+	// MetadataAddress6, DNSAddress6 and TimeAddress6 are the IPv6 addresses of the metadata, DNS and time services.
+	// They are on the loopback device.
 	MetadataAddress6 = netip.MustParseAddr("fd00:ec2::254")
 	DNSAddress6      = netip.MustParseAddr("fd00:ec2::253")
 	TimeAddress6     = netip.MustParseAddr("fd00:ec2::123")
-	// RouterLinkLocal is the guests' default router in every subnet that has an IPv6 block. Router advertisements
-	// and DHCPv6 answers come from it. No device has it, so a socket cannot be bound to it.
+	// RouterLinkLocal is the guests' default router in every subnet that has an IPv6 block. Router advertisements and
+	// DHCPv6 answers have it as their source. No device has this address, so a socket cannot be bound to it.
 	RouterLinkLocal = netip.MustParseAddr("fe80::1")
 )
 
@@ -49,6 +50,7 @@ func RouterMAC(vpcID string) net.HardwareAddr { return derivedMAC(vpcID, "router
 // GatewayLink is the name of the device that connects a VPC's namespace to the host, and thereby to the internet.
 const GatewayLink = "gw"
 
+// prefixPattern matches the valid values of Host.Prefix.
 var prefixPattern = regexp.MustCompile(`^[a-z]([a-z0-9-]{0,14}[a-z0-9])?$`)
 
 // idPattern describes a valid resource ID in error messages.
@@ -89,7 +91,7 @@ func Build(h Host) (Desired, error) {
 		n := newBuilder(h, v)
 		n.spansHosts = spans[v.ID]
 		if err := n.check(seen); err != nil {
-			// Without a valid ID, there is no namespace name to put into Keep.
+			// Keep lists the namespaces to leave unchanged, by name. Without a valid ID, that name is unknown.
 			if !isID(v.ID) {
 				return Desired{}, fmt.Errorf("VPC %q: %w", v.ID, err)
 			}
@@ -102,7 +104,7 @@ func Build(h Host) (Desired, error) {
 			}
 			d.Host.KeepLinks = append(d.Host.KeepLinks, GatewayName(h.Prefix, v.ID))
 			d.Host.KeepLinks = append(d.Host.KeepLinks, vpnLinks(h.Prefix, v)...)
-			if spans[v.ID] && h.Underlay.IsValid() { // its tunnels stay, so their firewall rules must too
+			if spans[v.ID] && h.Underlay.IsValid() { // the VPC's tunnels stay, so the host's firewall must go on protecting them
 				for _, s := range v.Subnets {
 					vnis = append(vnis, s.VNI)
 				}
@@ -135,7 +137,7 @@ func Build(h Host) (Desired, error) {
 	return d, nil
 }
 
-// DNSOf returns the DNS resolver's address in a VPC. As on EC2, it is the base of the first CIDR block plus 2.
+// DNSOf returns the DNS resolver's address in a VPC. As on EC2, it is the VPC's first address plus 2.
 func DNSOf(v VPC) netip.Addr {
 	if len(v.CIDRs) == 0 {
 		return netip.Addr{}
@@ -143,22 +145,25 @@ func DNSOf(v VPC) netip.Addr {
 	return v.CIDRs[0].Masked().Addr().Next().Next()
 }
 
-// claims detects duplicates among names and addresses that must be unique. It maps each to the ID of its owner.
+// claims detects duplicates among names and addresses that must be unique. It maps each to the ID of the resource that
+// uses it.
 type claims map[claim]string
 
-// claim is a name or an address of some kind, such as "tap" or "public address".
+// claim is a name or an address that only one resource may use.
 type claim struct {
-	kind, name string
-	addr       netip.Addr
+	kind, name string     // kind is a description such as "tap" or "public address"
+	addr       netip.Addr // set instead of name
 }
 
+// take claims a name of the kind what for the resource with the ID by. It fails if the name is in use.
 func (c claims) take(what, name, by string) error { return c.claim(claim{kind: what, name: name}, by) }
 
+// takeAddr is like take, but claims an address.
 func (c claims) takeAddr(what string, addr netip.Addr, by string) error {
 	return c.claim(claim{kind: what, addr: addr}, by)
 }
 
-// claim records an owner for key. It returns an error if key already has an owner.
+// claim records that the resource with the ID by uses key. It returns an error if key is already in use.
 func (c claims) claim(key claim, by string) error {
 	if other, taken := c[key]; taken {
 		name := key.name
@@ -171,6 +176,7 @@ func (c claims) claim(key claim, by string) error {
 	return nil
 }
 
+// takeAll claims each address in list, and stops at the first that is in use.
 func (c claims) takeAll(what string, list []netip.Addr, by string) error {
 	for _, a := range list {
 		if err := c.takeAddr(what, a, by); err != nil {
@@ -184,20 +190,20 @@ func (c claims) takeAll(what string, list []netip.Addr, by string) error {
 type namespaceBuilder struct {
 	host       Host
 	family     Family
-	vpc        VPC // during build, only the part for family (see VPC.view)
-	out        Namespace
+	vpc        VPC                     // during build, only the addresses, routes and rules of family
+	out        Namespace               // the plan so far
 	members    map[string][]netip.Addr // the sorted addresses in each security group
-	services   []ServiceNamespace
+	services   []ServiceNamespace      // the planned namespaces of NAT gateways, load balancers and endpoints
 	warnings   []string
 	spansHosts bool // the VPC or a peered VPC has interfaces on other hosts
 
 	// These values are cached, because they are needed for every interface.
-	tapPrefix           string // the names of all taps begin with this
-	router              net.HardwareAddr
-	uncheckedInterfaces []Interface     // the local interfaces without SourceDestCheck
-	realmOf             map[string]int  // the route realms of uncheckedInterfaces, by ID; see routedTo
-	definedGroups       map[string]bool // the security groups that the input defines
-	peerGroups          map[string]bool // the security groups that belong to peered VPCs
+	tapPrefix           string           // the names of all taps begin with this
+	router              net.HardwareAddr // the MAC of the VPC's router
+	uncheckedInterfaces []Interface      // the local interfaces that may use others' addresses (no SourceDestCheck)
+	realmOf             map[string]int   // by ID of an unchecked interface, the tag (realm) on the routes to it
+	definedGroups       map[string]bool  // the security groups that the input defines
+	peerGroups          map[string]bool  // the security groups that belong to peered VPCs
 }
 
 func newBuilder(h Host, v VPC) *namespaceBuilder {
@@ -260,8 +266,8 @@ func (v VPC) subnetOf(a netip.Addr) (Subnet, bool) {
 	return v.Subnets[i], true
 }
 
-// publicAddresses returns the interface's private addresses that have a working public address. That requires a route
-// from the subnet to a gateway.
+// publicAddresses returns the interface's private addresses that have a working public address. A public address works
+// only if the subnet has a route to an internet gateway.
 func (v VPC) publicAddresses(i Interface) []PrivateAddress {
 	if v.family() == IPv6 {
 		return v.publicAddresses6(i)
@@ -273,7 +279,8 @@ func (v VPC) publicAddresses(i Interface) []PrivateAddress {
 	return slices.DeleteFunc(i.Addresses(), func(a PrivateAddress) bool { return !a.Public.IsValid() })
 }
 
-// publicOf returns the address under which a private address of the interface appears outside the VPC.
+// publicOf returns the address under which a private address of the interface appears outside the VPC, or false if
+// there is none.
 func (v VPC) publicOf(i Interface, private netip.Addr) (netip.Addr, bool) {
 	for _, a := range v.publicAddresses(i) {
 		if a.IP == private {
@@ -339,9 +346,9 @@ func (v VPC) groupBlocks() map[string][]netip.Prefix {
 	return in
 }
 
-// routedToOtherPeer reports whether the address of a member of a peered VPC's group is ambiguous. Two peers can use the
-// same addresses. If a subnet has a route to the group's VPC but routes this address elsewhere, the address does not
-// identify the member there.
+// routedToOtherPeer reports whether member, an address in a peered VPC's security group, may also belong to someone
+// else. Two peered VPCs can use the same addresses. So if a subnet has a route to the group's VPC but routes member
+// elsewhere, a packet from that address need not come from the group.
 func (v VPC) routedToOtherPeer(group string, member netip.Addr) bool {
 	p, other := v.peerOfGroup(group)
 	return other && slices.ContainsFunc(v.Subnets, func(s Subnet) bool {

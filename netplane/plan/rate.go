@@ -5,7 +5,7 @@ import "fmt"
 // Rate limits an instance's bandwidth, separately in each direction. The zero Rate means no limit.
 type Rate struct {
 	BaselineMbps int // the sustained rate, in megabits per second
-	BurstMbps    int // the rate while burst credit lasts; no bursting if it is at most the baseline
+	BurstMbps    int // the rate until saved-up credit is spent; no bursting unless above the baseline
 }
 
 // creditSeconds is the size of the burst credit, in seconds of traffic at the baseline rate. EC2 does not publish the
@@ -13,9 +13,10 @@ type Rate struct {
 // range for instance types whose burst rate is close to their baseline.
 const creditSeconds = 60
 
-// Bucket has the parameters of the kernel's token bucket filter, which enforces a Rate.
+// Bucket has the parameters of the kernel's token bucket filter, which enforces a Rate. The bucket fills at a steady
+// rate, and each packet takes its size out of the bucket or waits in a queue.
 type Bucket struct {
-	Rate, Peak   uint64 // in bytes per second; Peak is 0 without bursting
+	Rate, Peak   uint64 // the fill rate and the top speed, in bytes per second; Peak is 0 without bursting
 	Burst, Queue uint64 // the sizes of the bucket and of the packet queue, in bytes
 }
 
@@ -41,14 +42,17 @@ func (r Rate) String() string {
 	return fmt.Sprintf("%d Mbit/s", r.BaselineMbps)
 }
 
-// RateName returns the name of the device that limits what an instance sends. Packets from all its interfaces pass this
-// device on their way to their bridges. shaper is the instance's ID, or the interface's ID if it has no instance.
+// SendLimiterName returns the name of the device that limits what an instance sends. Packets from all of the instance's
+// interfaces pass this device before they enter their subnets. shaper is the instance's ID, or an interface's ID if the
+// interface has no instance.
 func RateName(shaper string) string { return "up-" + shaper[max(0, len(shaper)-11):] }
 
-// SharedRateName returns the name of the device that limits what an instance with several interfaces receives.
+// ReceiveLimiterName returns the name of the device that limits what an instance with several interfaces receives.
+// shaper is the instance's ID.
 func SharedRateName(shaper string) string { return "dn-" + shaper[max(0, len(shaper)-11):] }
 
-// markSharedRates sets SharesRate on the ports that share a bandwidth limit with another port.
+// markSharedRates sets SharesRate on each guest interface (Port) that shares its instance's bandwidth limit with
+// another.
 func markSharedRates(ports []Port) {
 	of := map[string]int{}
 	for _, p := range ports {

@@ -27,7 +27,7 @@ type Probe struct {
 
 // ProbeResult says whether a probe and its reply get through.
 type ProbeResult struct {
-	Verdict
+	Verdict            // whether it is allowed, and why
 	Interface string   // the receiving interface; empty if no interface received the probe
 	Steps     []string // descriptions of the probe's steps, in order
 }
@@ -69,34 +69,34 @@ func (s Site) find(vpc string, a netip.Addr) (VPC, Interface, bool) {
 	return VPC{}, Interface{}, false
 }
 
-// walk holds the state of a probe's simulation.
+// probeTrace holds the state of a probe's simulation.
 type walk struct {
 	site     Site
 	probe    Probe
-	hops     int    // counted to detect routing loops
-	receiver string // the ID of the interface that received the probe
-	steps    []string
+	hops     int      // how often an interface has sent the packet; detects routing loops
+	receiver string   // the ID of the interface that received the probe
+	steps    []string // becomes ProbeResult.Steps
 	// crossed lists the subnet boundaries that the probe has crossed. Their ACLs must also allow the reply.
 	crossed []aclCrossing
 	// returnRoutes are the routes that the reply needs.
 	returnRoutes []returnRoute
 }
 
-// aclCrossing records that a probe entered (ingress) or left a subnet. peer is the address outside the subnet.
+// aclCrossing records that a probe crossed a subnet's border, where the subnet's network ACL applies.
 type aclCrossing struct {
 	vpc     VPC
 	subnet  Subnet
-	ingress bool
-	peer    netip.Addr
+	ingress bool       // the probe entered the subnet; false if it left
+	peer    netip.Addr // the address of the end that is outside the subnet
 }
 
-// returnRoute says which kind of next hop a subnet must have for the reply's destination.
+// returnRoute is a route that a subnet must have for the reply to return along the probe's path.
 type returnRoute struct {
 	vpc    VPC
 	subnet Subnet
-	to     netip.Addr
-	kind   HopKind
-	id     string // the peering's ID, for HopPeering
+	to     netip.Addr // the reply's destination
+	kind   HopKind    // the required kind of next hop
+	id     string     // the peering's ID, for HopPeering
 }
 
 func (w *walk) addStep(format string, args ...any) {
@@ -109,19 +109,21 @@ func (w *walk) flow(src, dst netip.Addr) Flow {
 	return Flow{Protocol: p.Protocol, Src: src, Dst: dst, DstPort: p.DstPort, ICMPType: p.ICMPType, ICMPCode: p.ICMPCode}
 }
 
+// evaluator returns an evaluator that checks the probe, with its current addresses, against v's security groups.
 func (w *walk) evaluator(v VPC, src, dst netip.Addr) evaluator {
 	j := newEvaluator(v)
 	j.flow = w.flow(src, dst)
 	return j
 }
 
-// crossACL checks a subnet's ACL, and records the crossing for the reply. It returns the reason for a denial, or "".
+// crossACL checks a subnet's inbound (ingress) or outbound ACL, and records the crossing for the reply. peer is
+// whichever of src and dst counts as outside the subnet. It returns the reason for a denial, or "".
 func (w *walk) crossACL(v VPC, s Subnet, ingress bool, peer, src, dst netip.Addr) string {
 	w.crossed = append(w.crossed, aclCrossing{v, s, ingress, peer})
 	return v.aclDenial(s, ingress, peer, w.flow(src, dst))
 }
 
-// leave checks the egress rules of the sending interface, and follows the packet's route.
+// leave checks the egress rules of the sending interface i, and follows the packet's route.
 func (w *walk) leave(v VPC, i Interface, src, dst netip.Addr) Verdict {
 	w.hops++
 	if w.hops > 8 {
@@ -180,7 +182,8 @@ func (w *walk) leave(v VPC, i Interface, src, dst netip.Addr) Verdict {
 	return deny("the route table of %s has no route to %s", s.ID, dst)
 }
 
-// nextHop delivers the packet to the router or NAT gateway that a route names.
+// deliverToNextHop delivers a packet from subnet s to the target of the route h, which is a NAT gateway or a guest that
+// acts as a router.
 func (w *walk) nextHop(v VPC, s Subnet, h Hop, src, dst netip.Addr) Verdict {
 	n := slices.IndexFunc(v.Interfaces, func(i Interface) bool { return i.ID == h.ID })
 	i := v.Interfaces[n]

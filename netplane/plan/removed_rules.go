@@ -5,19 +5,21 @@ import (
 	"slices"
 )
 
-// RemovedRule is a rule that was removed from a security group. As on EC2, the connections that it admitted continue,
-// unless EC2 would not have tracked them (see RuleHistory.Allows).
+// RemovedRule is a rule that was removed from a security group. As on EC2, the connections that it admitted usually
+// continue. The exception is a connection that EC2 leaves untracked (keeps no state for), because the rules allow it
+// and its replies for all addresses.
 type RemovedRule struct {
 	Owner   string // the ID of the group that had the rule
-	Ingress bool
+	Ingress bool   // it was an inbound rule
 	Rule    Rule
-	// Peers are the addresses that the rule's group or prefix list contained when the rule was removed. They are saved
-	// because the host gets no more data about a group or list that no rule refers to.
+	// Peers are the addresses that the security group or prefix list named in Rule contained when Rule was removed.
+	// They are saved because the host gets no more data about a group or list that no rule refers to.
 	Peers []netip.Prefix `json:",omitempty"`
 }
 
-// RemovedRules returns the rules that were removed from a VPC's security groups between two of its states. It ignores
-// groups that are missing from now, because their rules were not removed: the local interfaces have left those groups.
+// FindRemovedRules returns the security group rules that a VPC has in was but not in now. It ignores groups that are
+// missing from now. Such a group may still have its rules, and is missing only because this host's interfaces have left
+// it.
 func RemovedRules(was, now VPC) []RemovedRule {
 	var out []RemovedRule
 	var judges []evaluator // one for each IP family, created on first use
@@ -72,7 +74,8 @@ func (r Rule) withoutID() Rule {
 	return r
 }
 
-// peersOf returns the addresses in the group or prefix list that a rule refers to.
+// referencedAddresses returns the addresses in the group or prefix list that a rule refers to. judges supply the
+// groups' members, one for each IP family.
 func (v VPC) peersOf(r Rule, judges []evaluator) []netip.Prefix {
 	if r.PrefixList != "" {
 		return slices.Clone(v.prefixes(r.PrefixList))
@@ -88,17 +91,17 @@ func (v VPC) peersOf(r Rule, judges []evaluator) []netip.Prefix {
 	return out
 }
 
-// RuleHistory evaluates connections against both the current and the removed rules. It decides whether a connection
-// that the current rules deny may continue.
+// RemovedRuleEvaluator evaluates connections against both the current and the removed rules. It decides whether a
+// connection that the current rules deny may continue.
 type RuleHistory struct {
-	evaluatorFor func(Flow) evaluator
+	evaluatorFor func(Flow) evaluator // returns an evaluator of the current rules for a flow
 	rules        []RemovedRule
 	used         []bool // for each of rules, whether a connection still depends on it
-	hits         []int  // the indexes of the rules that the current flow has matched
-	untrackedHit bool   // the current flow has matched a rule under which EC2 would not track it
+	hits         []int  // the indexes in rules that the current flow has matched
+	untrackedHit bool   // the current flow has matched a removed rule, but EC2 would not track it
 }
 
-// NewRuleHistory returns the RuleHistory of a VPC with the given removed rules.
+// NewRemovedRuleEvaluator returns an evaluator for a VPC's current rules and the given removed rules.
 func NewRuleHistory(v VPC, rules []RemovedRule) *RuleHistory {
 	return &RuleHistory{evaluatorFor: evaluatorsFor(v), rules: rules, used: make([]bool, len(rules))}
 }
@@ -126,7 +129,8 @@ func (p *RuleHistory) Allows(f Flow) (allowed, tracked bool) {
 	return true, !p.untrackedHit
 }
 
-// Used returns the removed rules on which a tracked flow depends. The caller can forget the other rules.
+// Used returns the removed rules that the flows evaluated so far need in order to continue. The caller can forget the
+// other rules.
 func (p *RuleHistory) Used() []RemovedRule {
 	var out []RemovedRule
 	for n, r := range p.rules {
@@ -137,8 +141,8 @@ func (p *RuleHistory) Used() []RemovedRule {
 	return out
 }
 
-// allowingRule describes a removed rule of the interface's groups that allows j's flow, and records the match. It
-// returns "" if there is none.
+// allowingRule describes a removed rule of the interface's groups that allows j's flow, and records the match. peer is
+// the flow's other end. It returns "" if there is no such rule.
 func (p *RuleHistory) allowingRule(j evaluator, i Interface, peer netip.Addr, ingress bool) string {
 	for n, l := range p.rules {
 		if l.Ingress == ingress && slices.Contains(i.Groups, l.Owner) && p.matches(j, l, peer) && j.reachesRuleGroup(l.Rule, i) {
@@ -178,7 +182,8 @@ func (p *RuleHistory) untracked(j evaluator, i Interface, peer netip.Addr, ingre
 	return p.hasRule(j, i, ingress, there) && p.hasRule(j, i, !ingress, back)
 }
 
-// hasRule reports whether a current or removed rule of the interface's groups satisfies the predicate is.
+// hasRule reports whether the function is returns true for any current or removed rule, in one direction, of the
+// interface's groups.
 func (p *RuleHistory) hasRule(j evaluator, i Interface, ingress bool, is func(Rule) bool) bool {
 	for _, g := range j.vpc.Groups {
 		rules := g.Egress

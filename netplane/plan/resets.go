@@ -2,28 +2,30 @@ package plan
 
 import "fmt"
 
-// This file lets a TCP reset return through a router, which is a guest that forwards packets for others. If the first
-// reply of a connection is a reset, the kernel's connection tracker deletes the entry at once. When the router forwards
-// that reset, the firewall no longer knows which interfaces had admitted the connection. So the reset's first pass
-// records that in ipsets whose members expire after a few seconds. There is one set for the connections' sources, and
-// one for each router.
+// This file lets a TCP reset return through a router, which is a guest that forwards packets for others. Such a reset
+// passes the firewall twice: into the router, and out of it. But if the first reply of a connection is a reset, the
+// kernel's connection tracker deletes the connection's entry at once. In the second pass, the firewall then no longer
+// knows which interfaces had admitted the connection. So the first pass records the reset in ipsets (kernel sets that
+// rules can match) whose members expire after a few seconds. There is one set for the connections' sources, and one for
+// each router.
 
+// setResets begins the names of those ipsets.
 const setResets = "resets"
 
 // replyKey tells ipset which fields of a reply form a set member: the source address, the destination port and the
 // destination address.
 const replyKey = "src,dst,dst"
 
-// resetsOfSources returns the name of the set of resets that may return to a connection's source.
+// sourceResetSet returns the name of the set of resets that may return to a connection's source.
 func (n *namespaceBuilder) resetsOfSources() string { return n.family.set(setResets) }
 
-// resetsOf returns the name of the set of resets that may pass a router.
+// routerResetSet returns the name of the set of resets that may pass a router.
 func (n *namespaceBuilder) resetsOf(router Interface) string {
 	return n.family.set(setResets + "-" + idSuffix(router.ID, 17))
 }
 
-// expiringSets returns the ipsets whose members expire. The sets for resets are needed only if the VPC has a router or
-// a NAT gateway.
+// expiringSets returns the ipsets whose members expire: one for connections that a rule change has ended, and those for
+// resets. The latter are needed only if the VPC has a router or a NAT gateway.
 func (n *namespaceBuilder) expiringSets() []Set {
 	out := []Set{{Name: EndedSet(n.family), Type: SetExpiring, Family: n.family}}
 	if !n.vpc.hasMiddleboxes() {
@@ -37,7 +39,8 @@ func (n *namespaceBuilder) expiringSets() []Set {
 	return out
 }
 
-// resetRules add a reset to the set of each interface that has admitted its connection.
+// resetRules add a reset to the set of each interface that has admitted its connection. Label bits in the connection's
+// entry say which interfaces those are.
 func (n *namespaceBuilder) resetRules() []string {
 	remember := func(label int, set string) string {
 		return fmt.Sprintf("%s -j SET --add-set %s %s --exist", hasLabel(label), set, replyKey)

@@ -4,16 +4,17 @@ import "slices"
 
 // This file checks open connections again after a change, in a VPC that has NAT gateways or routers (guests that
 // forward packets for others). Such a connection may cross this host several times, on a path that the guests choose.
-// So only the interfaces that have admitted it are checked. The labels in its State say which interfaces those are.
+// So only the interfaces whose security groups have admitted it are checked. Its entry in the kernel's connection
+// tracker (conntrack) has flag bits, called labels, that say which interfaces those are. Flow.State holds them.
 
-// stillAllowed decides whether a connection keeps its entry in the kernel's connection tracker (conntrack).
+// stillAllowed decides whether the connection j.flow keeps its conntrack entry.
 func (j evaluator) stillAllowed() Verdict {
 	f := j.flow
 	src, srcHere := j.byAddress(f.Src)
 	dst, dstHere := j.byAddress(f.Dst)
 
-	// Check the route only if the source has sent through this entry. A guest that has just migrated here has no labels
-	// yet.
+	// Check the route only if a label shows that the source has sent the connection's packets on this host. That label
+	// can be missing if the guest has just migrated here.
 	sentHere := srcHere && (f.State.admittedBy(labelSource) || f.State.has(labelSourceMidstream))
 	if sentHere && !f.State.has(labelBridged) {
 		if reason := j.routeConflict(src); reason != "" {
@@ -35,16 +36,16 @@ func (j evaluator) stillAllowed() Verdict {
 		}
 	}
 
-	// If a router sees only the requests, the entry waits for TCP's handshake forever. If the destination then moves to
-	// this host, conntrack would treat its segments as invalid, and it could not answer with a reset. So the entry is
-	// removed.
+	// If only a connection's requests pass through a router on this host, the entry waits for TCP's handshake forever.
+	// Should the destination then move to this host, conntrack would treat the connection's segments as invalid, and
+	// the destination could not answer with a reset. So the entry is removed.
 	oneWay := f.Protocol == ProtocolTCP && f.Unanswered && f.State.has(labelPartial)
 	if oneWay && !srcHere && (dstHere || j.endIsGone(labelDestination)) {
 		return deny("its destination may have changed")
 	}
 
-	// If a router sees only the replies, the entry has the wrong direction, which causes the same problem. Removing it
-	// is harmless, because the next segment creates it again.
+	// If only the replies pass through the router, conntrack takes the server for the client. That also blocks a reset
+	// after a move. Removing the entry is harmless, because the next segment creates it again.
 	if oneWay && !f.Handshake {
 		return deny("it has neither a beginning nor an answer")
 	}
@@ -55,8 +56,9 @@ func (j evaluator) stillAllowed() Verdict {
 	return allow("its interfaces on this host still allow it")
 }
 
-// routeConflict returns the reason why a connection's address translation no longer fits its source's route, or "" if
-// it still fits. Conntrack cannot change the translation of an open connection, so such a connection must end.
+// routeConflict returns the reason why a connection's NAT no longer fits the route from src to its destination, or ""
+// if it still fits. A connection needs NAT exactly if it leaves through the internet gateway. Conntrack cannot change
+// the NAT of an open connection, so a connection with a conflict must end.
 func (j evaluator) routeConflict(src Interface) string {
 	f := j.flow
 	s, _ := j.vpc.subnet(src.SubnetID)
@@ -72,14 +74,14 @@ func (j evaluator) routeConflict(src Interface) string {
 	return ""
 }
 
-// mayCarry reports whether a router or a NAT gateway may be forwarding the connection.
+// mayCarry reports whether i, a router or a NAT gateway, may be forwarding the connection.
 func (j evaluator) mayCarry(i Interface) bool {
 	return i.NAT || j.flow.State.unlabelled() || len(j.flow.State.presentLabels(labelsOf(i))) > 0
 }
 
-// DeniedByGroups reports whether the security groups of a local source or destination forbid a connection. This tells a
-// forbidden connection from one that lost its entry only because an end moved. The packets of the latter may still
-// cross this host.
+// DeniedByGroups reports whether the security groups of a source or destination on this host forbid a connection. A
+// connection can also lose its entry just because an end has moved. The caller must not block that one, because its
+// packets may still cross this host.
 func (p *RuleHistory) DeniedByGroups(f Flow) bool {
 	j := p.evaluatorFor(f)
 	src, srcHere := j.byAddress(f.Src)
@@ -89,9 +91,10 @@ func (p *RuleHistory) DeniedByGroups(f Flow) bool {
 	return (sends && j.allowingRule(src, f.Dst, false) == "") || (dstHere && j.allowingRule(dst, f.Src, true) == "")
 }
 
-// Remaining returns the labels that a connection keeps after a change. A router loses its labels if it has left this
-// host, or if its groups no longer allow the connection. An address that no interface has loses its label, because its
-// next owner would otherwise inherit the connection.
+// RemainingLabels returns the labels that a connection keeps after a change. A router's labels are cleared if it has
+// left this host, or if its security groups no longer allow the connection. The source's or destination's label is
+// cleared if no interface has that address any more, so that the next interface to get the address does not inherit the
+// connection.
 func (p *RuleHistory) Remaining(f Flow) State {
 	j := p.evaluatorFor(f)
 	if !j.middleboxes || f.State.unlabelled() {
@@ -121,8 +124,8 @@ func (p *RuleHistory) Remaining(f Flow) State {
 	return kept
 }
 
-// endIsGone reports whether label is that of the source or destination, and that end's address is in the VPC but
-// belongs to no interface.
+// endIsGone reports whether the connection's source (for labelSource) or destination (for labelDestination) is an
+// address in the VPC that no interface has. It returns false for other labels.
 func (j evaluator) endIsGone(label int) bool {
 	address := j.flow.Src
 	switch label {
@@ -137,8 +140,9 @@ func (j evaluator) endIsGone(label int) bool {
 	return j.vpc.contains(address) && !here && !j.isRemote(address)
 }
 
-// routerAllows reports whether a router's ingress or egress rules allow the flow. Removed rules count too, if EC2 would
-// have tracked the connection under them.
+// routerAllows reports whether a router's ingress or egress rules allow the flow. Removed rules count too, because open
+// connections outlive their rule. As on EC2, they do not count if the rules allowed the flow and its replies for all
+// addresses.
 func (p *RuleHistory) routerAllows(j evaluator, router Interface, ingress bool) bool {
 	peer := j.flow.Dst
 	if ingress {

@@ -18,7 +18,8 @@ func newHostNamespace(h Host) HostNamespace {
 }
 
 // addHostRules makes the host forward IPv4 between its VPCs and the outside, and protects the host's own services and
-// networks from guests. It changes nothing if no VPC has a link to the host.
+// networks from guests. It adds to r, the plan of the host's own namespace. It changes nothing if no VPC has a link to
+// the host.
 func addHostRules(h Host, r *HostNamespace) {
 	if len(r.Links)+len(r.KeepLinks) == 0 {
 		return
@@ -33,7 +34,7 @@ func addHostRules(h Host, r *HostNamespace) {
 		forward = append(forward,
 			fmt.Sprintf("! -s %s -i %s -j DROP", h.PublicPool.Masked(), ours),
 			fmt.Sprintf("! -d %s -o %s -j DROP", h.PublicPool.Masked(), ours))
-		if h.PoolRouted { // a packet for an address that is not on this host would loop between the host and the router
+		if h.PoolRouted { // the site's router would send a packet for an unused public address back here, in a loop
 			forward = append(forward, fmt.Sprintf("-d %s ! -i %s ! -o %[2]s -j DROP", h.PublicPool.Masked(), ours))
 		}
 	}
@@ -44,8 +45,8 @@ func addHostRules(h Host, r *HostNamespace) {
 		// Replies to inbound connections may leave through any device, because the client can be on any network.
 		fmt.Sprintf("-i %s -m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT", ours))
 
-	// Guests must not reach the cluster's machines. GuestReach can make exceptions, but never for the tunnel ports,
-	// through which a guest could inject packets into any VPC.
+	// Guests must not reach the cluster's machines. The operator can allow networks in GuestReach, but those machines'
+	// VXLAN ports stay blocked, because a guest could use them to inject packets into any VPC.
 	members := r.memberChain(h)
 	for _, port := range h.tunnelPorts() {
 		if len(members.Rules) > 0 && len(h.GuestReach) > 0 {
@@ -61,7 +62,7 @@ func addHostRules(h Host, r *HostNamespace) {
 		forward = append(forward, fmt.Sprintf("-i %s -j %s", ours, members.Name))
 	}
 
-	// Guests may open connections through the uplinks.
+	// Guests may open connections through the uplinks, the host's devices that lead to the internet.
 	for _, u := range h.Uplinks {
 		forward = append(forward, fmt.Sprintf("-i %s -o %s -j ACCEPT", ours, u))
 	}
@@ -84,13 +85,13 @@ func addHostRules(h Host, r *HostNamespace) {
 		{"filter", "INPUT", r.ChainPrefix + "INPUT"},
 	}
 
-	// A routed pool needs no masquerading, and its addresses on other hosts are reached through the router.
+	// If the site's routers have routes for the public addresses (the pool), nothing more is needed.
 	if h.PublicPool.IsValid() && !h.PoolRouted {
 		addPoolRules(h, r)
 	}
 }
 
-// memberChain returns the chain that drops packets for the cluster's own machines.
+// clusterMachineChain returns the chain that drops packets for the cluster's own machines.
 func (r *HostNamespace) memberChain(h Host) Chain {
 	c := Chain{Name: r.ChainPrefix + "MEMBERS"}
 	for _, p := range aggregateAddresses(h.ClusterAddresses) {
@@ -129,17 +130,17 @@ func aggregateAddresses(all []netip.Addr) []netip.Prefix {
 	return slices.SortedFunc(maps.Keys(have), func(a, b netip.Prefix) int { return a.Addr().Compare(b.Addr()) })
 }
 
-// addPoolRules connects a public pool for which the site's routers have no route. Outbound packets are masqueraded,
-// which means that they leave with the host's address. If the pool is part of a LAN, the host instead answers ARP for
-// its guests' addresses on that LAN.
+// addPoolRules gives outside access to a range of public addresses (the pool) for which the site's routers have no
+// route. Outbound packets are masqueraded, which means that they leave with the host's address. If the pool is part of
+// a LAN, the host instead answers ARP for its guests' addresses on that LAN.
 func addPoolRules(h Host, r *HostNamespace) {
 	pool, ours := h.PublicPool.Masked(), r.LinkPattern+"+"
 	masquerade := []string{fmt.Sprintf("-s %s ! -d %s ! -o %s -j MASQUERADE", pool, pool, ours)}
 
 	if h.PoolLink != "" {
-		// Each address gets its own proxy ARP entry. With the sysctl proxy_arp, Linux would answer for every address
-		// that it routes through another device. On a host with two ports in the LAN, that can include the router's
-		// address.
+		// Each address gets its own proxy ARP entry, which makes the host answer ARP for it. The sysctl proxy_arp would
+		// be simpler, but Linux would then answer for every address that it routes through another device. On a host
+		// with two network cards in the LAN, that can include the address of the LAN's router.
 		r.ProxyLink, r.ProxyPool = h.PoolLink, pool
 
 		// By default, the kernel delays its answers for proxy entries by up to 0.8 seconds.
@@ -156,8 +157,8 @@ func addPoolRules(h Host, r *HostNamespace) {
 	r.Jumps = append(r.Jumps, Jump{"nat", "POSTROUTING", r.ChainPrefix + "POSTROUTING"})
 }
 
-// Proxies returns the addresses for which the host answers ARP requests on ProxyLink: the public addresses that it routes
-// to its own VPCs. Another host may answer for the pool's other addresses.
+// ProxyAddresses returns the addresses for which the host answers ARP requests on the device r.ProxyLink: the public
+// addresses that it routes to its own VPCs. Other hosts may answer for the remaining public addresses.
 func (r HostNamespace) Proxies() (addresses []netip.Addr) {
 	for _, route := range r.Routes {
 		if route.Link != "" && route.To.IsSingleIP() && r.ProxyPool.Contains(route.To.Addr()) {

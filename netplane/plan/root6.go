@@ -9,16 +9,17 @@ import (
 )
 
 // HostIPv6 is Mica's IPv6 configuration in the host's own namespace, except for routes and neighbour entries. It is
-// zero unless a VPC on the host has an IPv6 route to a gateway.
+// zero unless a VPC on the host has an IPv6 route to an internet gateway.
 type HostIPv6 struct {
-	// Links are the host's links to the VPCs that use IPv6. IPv6 is enabled on them only after Tables are loaded.
+	// Links name the host's devices that lead to the VPCs that use IPv6. IPv6 is enabled on them only after the
+	// firewall in Tables is loaded.
 	Links  []string
 	Tables []Table // ip6tables; only Mica's own chains
-	Jumps  []Jump
+	Jumps  []Jump  // the rules that make the built-in chains call Mica's chains
 	// ProxyLink is the device on which the host answers neighbour solicitations (IPv6's ARP requests) for the addresses
-	// in Proxies.
+	// in ProxyAddresses.
 	ProxyLink string
-	Proxies   []netip.Addr
+	Proxies   []netip.Addr // guests' addresses as they appear on the LAN
 }
 
 // enabled reports whether guests can currently reach the outside over IPv6.
@@ -26,7 +27,8 @@ func (o Outside6) enabled() bool {
 	return o.Mode == Mode6Routed || (o.Mode == Mode6LAN && o.LANPrefix.Addr().Is6() && o.LANPrefix.Bits() == 64 && o.LANLink != "")
 }
 
-// OutsideAddress returns the address under which a guest's address appears outside. It is invalid if there is none.
+// OutsideAddress returns the address under which a guest's address appears outside the cloud. It is invalid if there is
+// none.
 func (o Outside6) OutsideAddress(a netip.Addr) netip.Addr {
 	if o.Mode == Mode6Routed {
 		return a
@@ -41,8 +43,8 @@ func (o Outside6) OutsideAddress(a netip.Addr) netip.Addr {
 	return netip.AddrFrom16(b)
 }
 
-// addHostRules6 plans the host's IPv6 firewall. It includes the VPCs that are left unchanged because of invalid input,
-// since their links still exist.
+// addHostRules6 plans the host's IPv6 firewall. It also covers the VPCs that Build leaves unchanged because their input
+// is invalid, since those VPCs are still connected to the host.
 func addHostRules6(h Host, d *Desired) {
 	var vpcs []VPC
 	for _, n := range d.Namespaces {
@@ -58,7 +60,8 @@ func addHostRules6(h Host, d *Desired) {
 	d.Host.addFirewall6(h, vpcs)
 }
 
-// addFirewall6 plans the host's side of the VPCs' IPv6 gateways: its ip6tables chains and proxy entries.
+// addFirewall6 plans the host's side of the VPCs' IPv6 internet gateways: its ip6tables chains, and the addresses for
+// which it answers on the LAN.
 func (r *HostNamespace) addFirewall6(h Host, vpcs []VPC) {
 	o, ours := h.Outside6, r.LinkPattern+"+"
 
@@ -100,8 +103,8 @@ func (r *HostNamespace) addFirewall6(h Host, vpcs []VPC) {
 	replies := fmt.Sprintf("-i %s -m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT", ours)
 	r.IPv6.Tables = []Table{{Name: "filter", Family: IPv6, Chains: []Chain{
 		{Name: r.ChainPrefix + "FORWARD", Rules: r.forwardRules6(h, blocks)},
-		// Guests cannot connect to the host. Neighbour discovery needs no exception, because both ends of a link know
-		// each other's MAC.
+		// Guests cannot connect to the host. Neighbour discovery needs no exception, because the host and each VPC's
+		// namespace are configured with each other's MAC.
 		{Name: r.ChainPrefix + "INPUT", Rules: []string{replies, fmt.Sprintf("-i %s -j DROP", ours)}},
 		{Name: r.ChainPrefix + "MEMBERS", Rules: memberRules6(h.ClusterAddresses)},
 		sources,
@@ -109,7 +112,7 @@ func (r *HostNamespace) addFirewall6(h Host, vpcs []VPC) {
 	r.IPv6.Jumps = []Jump{{"filter", "FORWARD", r.ChainPrefix + "FORWARD"}, {"filter", "INPUT", r.ChainPrefix + "INPUT"}}
 }
 
-// addProxies makes the host answer on the LAN for the outside addresses of a VPC's guests.
+// addProxies makes the host answer neighbour solicitations on the LAN for the outside addresses of a VPC's guests.
 func (x *HostIPv6) addProxies(o Outside6, v VPC) {
 	x.ProxyLink = o.LANLink
 	for _, i := range v.Interfaces {
@@ -119,7 +122,8 @@ func (x *HostIPv6) addProxies(o Outside6, v VPC) {
 	}
 }
 
-// forwardRules6 returns the rules for the IPv6 packets that the host forwards between VPCs and the outside.
+// forwardRules6 returns the rules for the IPv6 packets that the host forwards between VPCs and the outside. blocks are
+// the prefixes that the site's router may send to this host.
 func (r *HostNamespace) forwardRules6(h Host, blocks []netip.Prefix) []string {
 	ours := r.LinkPattern + "+"
 	// Inbound packets are accepted, because the VPC's own firewall checks them. Replies may leave through any device.
@@ -128,7 +132,8 @@ func (r *HostNamespace) forwardRules6(h Host, blocks []netip.Prefix) []string {
 		fmt.Sprintf("-o %s -j ACCEPT", ours),
 		fmt.Sprintf("-i %s -m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT", ours))
 
-	// Guests may open connections to GuestReach, and through the uplinks to anything but the cluster's machines.
+	// Guests may open connections to the networks that the operator lists in GuestReach. Through the uplinks (the
+	// devices toward the internet), they may reach anything but the cluster's machines.
 	for _, n := range h.GuestReach {
 		if n.Addr().Is6() {
 			out = append(out, fmt.Sprintf("-d %s -i %s -j ACCEPT", n.Masked(), ours))
@@ -141,7 +146,8 @@ func (r *HostNamespace) forwardRules6(h Host, blocks []netip.Prefix) []string {
 	}
 	out = append(out, fmt.Sprintf("-i %s -j DROP", ours))
 
-	// A packet for an address that is not on this host would loop between the host and the router.
+	// Do not send a packet for one of blocks back out of the uplink on which it came. The site's router would return
+	// it, in a loop.
 	for _, b := range blocks {
 		for _, u := range h.Outside6.Uplinks {
 			out = append(out, fmt.Sprintf("-d %s -i %s -o %[2]s -j DROP", b, u))
@@ -150,7 +156,7 @@ func (r *HostNamespace) forwardRules6(h Host, blocks []netip.Prefix) []string {
 	return out
 }
 
-// memberRules6 drop packets for the IPv6 addresses of the cluster's own machines.
+// clusterMachineRules6 drop packets for the IPv6 addresses of the cluster's own machines.
 func memberRules6(members []netip.Addr) (out []string) {
 	for _, a := range slices.Compact(slices.SortedFunc(slices.Values(members), netip.Addr.Compare)) {
 		if a.Is6() && !a.Is4In6() {
@@ -160,6 +166,7 @@ func memberRules6(members []netip.Addr) (out []string) {
 	return out
 }
 
+// write prints the configuration as lines of the plan's text.
 func (x HostIPv6) write(b *strings.Builder) {
 	for _, l := range x.Links {
 		fmt.Fprintf(b, "  forward IPv6 dev %s\n", l)

@@ -19,9 +19,9 @@ type HopKind int
 const (
 	HopNone      HopKind = iota // no route, or a route whose target does not exist
 	HopLocal                    // within the VPC
-	HopInternet                 // the internet gateway, or the egress-only gateway
-	HopInterface                // a router's or NAT gateway's interface
-	HopPeering
+	HopInternet                 // the internet gateway, or its outbound-only variant for IPv6
+	HopInterface                // the interface of a NAT gateway, or of a guest that acts as a router
+	HopPeering                  // a peered VPC
 )
 
 // Hop is where a packet goes next.
@@ -32,7 +32,7 @@ type Hop struct {
 }
 
 // lookupRoute returns where a subnet's route table sends packets for an address. The longest matching prefix wins. An
-// explicit route wins over the VPC's local route of the same length.
+// explicit route wins over an implicit route of the same length to one of the VPC's own blocks.
 func (v VPC) lookupRoute(s Subnet, to netip.Addr) Hop {
 	var best Hop
 	for _, c := range v.CIDRs {
@@ -53,7 +53,8 @@ func (v VPC) lookupRoute(s Subnet, to netip.Addr) Hop {
 		best = v.resolveTarget(r)
 	}
 
-	// A route to an interface with SourceDestCheck drops packets, except those for the interface's own addresses.
+	// An interface with SourceDestCheck may receive only packets for its own addresses. A route to it delivers those,
+	// and drops all others.
 	if best.Kind == HopNone && slices.ContainsFunc(v.Interfaces, func(i Interface) bool { return i.ID == best.ID && i.Has(to) }) {
 		best.Kind = HopLocal
 	}
@@ -79,8 +80,9 @@ func (v VPC) resolveTarget(r SubnetRoute) Hop {
 	return h
 }
 
-// nextHop returns the address and subnet through which routes reach an interface, on this host or another. ok is false
-// if the interface is unknown, if it is local and has SourceDestCheck, or if it is IPv6-only and the route is for IPv4.
+// nextHop returns the address and subnet ID through which routes reach an interface, on this host or another. ok is
+// false if the interface cannot be a next hop: it is unknown, or it is on this host and accepts only its own addresses
+// (SourceDestCheck), or it is IPv6-only and the route is for IPv4.
 func (v VPC) nextHop(eni string) (ip netip.Addr, subnet string, ok bool) {
 	via := func(private netip.Addr, mac net.HardwareAddr) netip.Addr {
 		if v.family() == IPv6 {
@@ -108,12 +110,13 @@ func RouteTable(subnetID string) int {
 	return 1<<28 | int(n)
 }
 
-// realmElsewhere is the realm of routes to interfaces on other hosts. Those hosts check the ingress rules.
+// realmOtherHost is the tag (see realms) on routes to interfaces on other hosts. Those hosts check the receiver's
+// security groups.
 const realmElsewhere = 1
 
-// realms assigns a realm to each local router and NAT gateway, by interface ID. A realm is a 16-bit tag on a route that
-// firewall rules can match. It tells them which interface will receive a packet, which the destination address does
-// not.
+// realms assigns a realm to each NAT gateway and router guest on this host, by interface ID. A realm is a 16-bit tag on
+// a route that firewall rules can match. It tells the rules which interface will receive a packet, which the
+// destination address does not.
 func (n *namespaceBuilder) realms() map[string]int {
 	out, taken := map[string]int{}, map[int]bool{}
 	for _, i := range n.unchecked() {
@@ -154,12 +157,13 @@ func (n *namespaceBuilder) buildRoutes() {
 			add(r)
 		}
 
-		// The local routes lead to the subnets' bridges.
+		// The implicit routes within the VPC lead to the subnets' bridges.
 		for _, o := range n.vpc.Subnets {
 			switch local := n.vpc.lookupRoute(s, o.CIDR.Masked().Addr()).Kind == HopLocal; {
 			case n.family == IPv4 && local:
 				add(Route{To: o.CIDR.Masked(), Link: BridgeName(o.ID)})
-			case n.family == IPv6 && (local || o.ID == s.ID): // continue in the main table, which also has the delegated prefixes
+			// Continue in the main table, which also has the routes to interfaces' own prefixes.
+			case n.family == IPv6 && (local || o.ID == s.ID):
 				add(Route{To: o.CIDR.Masked(), Throw: true})
 			}
 		}
@@ -176,8 +180,9 @@ func (n *namespaceBuilder) buildRoutes() {
 	}
 }
 
-// routesToChecked returns routes for the own addresses of interfaces that are a route's target but have
-// SourceDestCheck. A route to such an interface drops all other packets.
+// routesToOwnAddresses handles the subnet's routes whose target is an interface with SourceDestCheck. Such a route
+// drops all packets but those for the interface's own addresses, so this returns a more specific route for each of
+// these.
 func (n *namespaceBuilder) routesToChecked(s Subnet) (out []Route) {
 	for _, r := range s.Routes {
 		if !strings.HasPrefix(r.Target, "eni-") {
@@ -202,7 +207,7 @@ func (n *namespaceBuilder) routesToChecked(s Subnet) (out []Route) {
 	return out
 }
 
-// route converts a Hop to a kernel route.
+// route converts a Hop to a kernel route. realms has the tags for routes to local interfaces, by ID.
 func (n *namespaceBuilder) route(h Hop, realms map[string]int) Route {
 	r := Route{To: h.Route}
 	switch h.Kind {
@@ -211,7 +216,7 @@ func (n *namespaceBuilder) route(h Hop, realms map[string]int) Route {
 	case HopInterface:
 		via, subnet, _ := n.vpc.nextHop(h.ID)
 		r.Via, r.Link = via, BridgeName(subnet)
-		if n.family == IPv4 { // IPv6 has Guard6.Hops instead
+		if n.family == IPv4 { // IPv6 routes have no realm, so Guard6.Hops marks their packets instead
 			r.Realm = cmp.Or(realms[h.ID], realmElsewhere)
 		}
 	case HopPeering:

@@ -5,9 +5,9 @@ import (
 	"slices"
 )
 
-// This file has the firewall rules for routers and NAT gateways. A router is a guest's interface without the
-// source/destination check. The packets of both can have any address, so the rules recognize these interfaces by bridge
-// port or by route.
+// This file has the firewall rules for routers and NAT gateways, together called middleboxes. A router is a guest's
+// interface without the source/destination check, so it may forward packets for others. A middlebox's packets can have
+// any address, so the rules recognize it by its bridge port or by the route that leads to it.
 
 // isRouter reports whether the interface belongs to a guest and has no source/destination check.
 func (i Interface) isRouter() bool { return !i.SourceDestCheck && !i.NAT }
@@ -17,9 +17,10 @@ func (n *namespaceBuilder) routers() []Interface {
 	return filtered(n.uncheckedInterfaces, Interface.isRouter)
 }
 
-// unchecked returns the routers and NAT gateways on this host.
+// unchecked returns the routers and NAT gateways on this host, which are the interfaces without SourceDestCheck.
 func (n *namespaceBuilder) unchecked() []Interface { return n.uncheckedInterfaces }
 
+// unchecked returns the VPC's interfaces on this host that have no source/destination check.
 func (v VPC) unchecked() []Interface {
 	var out []Interface
 	for _, i := range v.Interfaces {
@@ -37,13 +38,16 @@ func (v VPC) hasMiddleboxes() bool {
 		v.anyRemote(Remote.forwards)
 }
 
+// forwards reports whether the interface forwards packets for others.
 func (r Remote) forwards() bool { return r.Router || r.NAT }
 
+// anyRemote reports whether an interface on another host satisfies the predicate. Middleboxes that were skipped as
+// invalid count too.
 func (v VPC) anyRemote(is func(Remote) bool) bool {
 	return slices.ContainsFunc(v.Remotes, is) || slices.ContainsFunc(v.skippedForwarders, is)
 }
 
-// hasRouter reports whether any host has a router in a subnet.
+// hasRouter reports whether subnet s has a router on any host.
 func (v VPC) hasRouter(s Subnet) bool {
 	return slices.ContainsFunc(v.Interfaces, func(i Interface) bool { return i.SubnetID == s.ID && i.isRouter() }) ||
 		v.anyRemote(func(r Remote) bool { return r.SubnetID == s.ID && r.Router })
@@ -55,17 +59,18 @@ func fromChain(i Interface) string { return "from-" + idSuffix(i.ID, 17) }
 // toChain returns the name of the chain for the packets that a router or NAT gateway receives.
 func toChain(i Interface) string { return "to-" + idSuffix(i.ID, 17) }
 
-// fromInterface matches the packets that an interface sends.
+// matchFromInterface returns the iptables match for the packets that an interface sends.
 func (n *namespaceBuilder) fromInterface(i Interface) string {
 	return "-m physdev --physdev-in " + n.tap(i)
 }
 
-// toInterface returns the matches for bridged and for routed packets to a router or a NAT gateway.
+// matchesToInterface returns two iptables matches for packets to a router or a NAT gateway: one for bridged packets,
+// and one for routed packets.
 func (n *namespaceBuilder) toInterface(i Interface) []string {
 	return []string{fmt.Sprintf("-m physdev --physdev-out %s --physdev-is-bridged", n.tap(i)), n.routedTo(i)}
 }
 
-// routedTo matches the packets that are routed to a router or a NAT gateway. The firewall sees a routed packet before
+// matchRoutedTo matches the packets that are routed to a router or a NAT gateway. The firewall sees a routed packet before
 // its bridge port is chosen. So the match uses the route's realm, a tag that identifies the next hop.
 func (n *namespaceBuilder) routedTo(i Interface) string {
 	if n.realmOf == nil {
@@ -74,8 +79,8 @@ func (n *namespaceBuilder) routedTo(i Interface) string {
 	return n.viaRealm(n.realmOf[i.ID])
 }
 
-// ownAddressRules returns a rule for each address and delegated prefix of an interface. flag is -s (source) or -d
-// (destination).
+// ownAddressRules returns a rule for each address and IPv6 prefix of an interface. flag is -s (source) or -d
+// (destination), and target is the rule's action.
 func ownAddressRules(i Interface, flag, target string) (out []string) {
 	for _, own := range i.ownBlocks() {
 		out = append(out, fmt.Sprintf("%s %s %s", flag, own, target))
@@ -83,7 +88,7 @@ func ownAddressRules(i Interface, flag, target string) (out []string) {
 	return out
 }
 
-// transitRules send the packets from each router and NAT gateway to its fromChain.
+// fromMiddleboxRules send the packets from each router and NAT gateway to its fromChain.
 func (n *namespaceBuilder) transitRules() (out []string) {
 	for _, i := range n.unchecked() {
 		out = append(out, n.fromInterface(i)+" -g "+fromChain(i))
@@ -91,7 +96,7 @@ func (n *namespaceBuilder) transitRules() (out []string) {
 	return out
 }
 
-// deliveredRules send the packets for each router and NAT gateway to its toChain.
+// toMiddleboxRules send the packets for each router and NAT gateway to its toChain.
 func (n *namespaceBuilder) deliveredRules() (out []string) {
 	for _, i := range n.unchecked() {
 		for _, match := range n.toInterface(i) {
@@ -101,7 +106,7 @@ func (n *namespaceBuilder) deliveredRules() (out []string) {
 	return out
 }
 
-// uncheckedChains returns the two chains of each router and NAT gateway.
+// middleboxChains returns the fromChain and toChain of each router and NAT gateway.
 func (n *namespaceBuilder) uncheckedChains() (out []Chain) {
 	for _, i := range n.unchecked() {
 		from, to := natGatewayRules(i)
@@ -113,14 +118,14 @@ func (n *namespaceBuilder) uncheckedChains() (out []Chain) {
 	return out
 }
 
-// routerRules check the packets that a router forwards. Packets with the router's own addresses return to the ordinary
-// checks. Other packets pass if a connection label shows that the router has admitted their connection, or if its
-// security groups allow them.
+// routerRules return the rules of a router's fromChain and toChain. Packets with the router's own addresses return to
+// the ordinary checks. Other packets pass if its security groups allow them, or if the router has admitted their
+// connection before. Label bits in the kernel's entry for the connection record that.
 func (n *namespaceBuilder) routerRules(r Interface) (from, to []string) {
 	labels := labelsOf(r)
 
-	// A router cannot send to the internet gateway ("gw") for others. The gateway translates only the addresses on this
-	// host, so the result would depend on where the guests run.
+	// A router cannot send to the internet gateway ("gw") for others. Each host's gateway translates only the addresses
+	// of that host's guests, so this would work only if the router and its client ran on the same host.
 	from = append(ownAddressRules(r, "-s", "-j RETURN"),
 		"-o gw -j DROP",
 		isOriginal+" "+hasLabel(labels.sent)+" -g "+chainIngress,
@@ -138,8 +143,9 @@ func (n *namespaceBuilder) routerRules(r Interface) (from, to []string) {
 	return append(from, "-j DROP"), append(to, "-j DROP")
 }
 
-// natGatewayRules check a NAT gateway's packets. It has no security groups. It may send from its own address, and pass
-// replies back to its clients. It receives packets for any other address, but only replies at its own.
+// natGatewayRules return the rules of a NAT gateway's fromChain and toChain. The gateway has no security groups. It may
+// send from its own address, and pass replies back to its clients. It may receive any packet for another address, but
+// only replies at its own address.
 func natGatewayRules(i Interface) (from, to []string) {
 	from = append(ownAddressRules(i, "-s", "-g "+chainIngress), isReply+" -g "+chainIngress, "-j DROP")
 	to = append(ownAddressRules(i, "-d", "-j RETURN"), "-j ACCEPT")

@@ -8,7 +8,7 @@ import (
 )
 
 // groupRules compiles a security group's ingress or egress rules into iptables rules. An invalid rule is skipped with a
-// warning, because iptables would otherwise reject the valid rules with it.
+// warning, because iptables loads all rules at once and would reject them all.
 func (n *namespaceBuilder) groupRules(group string, rules []Rule, ingress bool) []string {
 	out := slices.Grow([]string(nil), len(rules))
 	for _, r := range rules {
@@ -33,11 +33,11 @@ func (n *namespaceBuilder) groupRules(group string, rules []Rule, ingress bool) 
 	return slices.Compact(out)
 }
 
-// anySubnet is the result of subnetMatches for a rule that applies in all subnets.
+// anySubnetMatches is the result of subnetMatches for a rule that applies in all subnets: one empty match.
 var anySubnet = []string{""}
 
 // subnetMatches returns the iptables matches that restrict a rule to certain subnets. A rule that names a group of a
-// peered VPC applies only in subnets with a route to that VPC, because another peer may use the same addresses.
+// peered VPC applies only in subnets with a route to that VPC, because another peered VPC may use the same addresses.
 func (n *namespaceBuilder) subnetMatches(r Rule, ingress bool) []string {
 	if !n.peerGroups[r.Group] {
 		return anySubnet
@@ -59,7 +59,8 @@ func (n *namespaceBuilder) subnetMatches(r Rule, ingress bool) []string {
 }
 
 // peerOfGroup returns the peering to the VPC that owns a security group. It returns false for a group of this VPC or an
-// unknown group. If no such peering exists, the result has an ID that no route uses.
+// unknown group. If the group is another VPC's but there is no peering, it returns true and a placeholder whose ID no
+// route uses.
 func (v VPC) peerOfGroup(id string) (Peering, bool) {
 	if id == "" { // most rules name no group
 		return Peering{}, false
@@ -120,8 +121,10 @@ func (r Rule) check() error {
 	return nil
 }
 
+// hasPorts reports whether the rule's protocol has ports.
 func (r Rule) hasPorts() bool { return r.Protocol == ProtocolTCP || r.Protocol == ProtocolUDP }
 
+// allPorts reports whether the rule covers every port.
 func (r Rule) allPorts() bool {
 	return (r.FromPort == -1 && r.ToPort == -1) || (r.FromPort == 0 && r.ToPort == 65535)
 }
@@ -162,7 +165,7 @@ func (r Rule) match(f Family, ingress bool) (string, error) {
 	return m, nil
 }
 
-// ports returns the iptables match for the rule's destination ports, or "" for all ports.
+// portMatch returns the iptables match for the rule's destination ports, or "" for all ports.
 func (r Rule) ports(proto string) string {
 	switch {
 	case r.allPorts():
@@ -173,7 +176,7 @@ func (r Rule) ports(proto string) string {
 	return fmt.Sprintf("-m %s --dport %d:%d ", proto, r.FromPort, r.ToPort)
 }
 
-// icmp returns the iptables match for ICMP packets of the rule's type and code.
+// icmpMatch returns the iptables match for ICMP packets of the rule's type and code.
 func (r Rule) icmp(f Family) string {
 	protocol, byType := "-p icmp ", "-m icmp --icmp-type"
 	if f == IPv6 {

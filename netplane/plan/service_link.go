@@ -8,24 +8,27 @@ import (
 	"strings"
 )
 
-// This file plans PrivateLink. A ServiceLink is a veth pair (a virtual cable) between the namespace of an endpoint and
-// the namespace of a load balancer node. The endpoint translates each packet's destination to the link's address. The
-// source remains the consumer's address, which may also exist in the service's VPC or at another consumer. So the load
-// balancer tells connections apart by the link's address, and routes replies by a mark on the connection (ADR 207).
+// This file plans PrivateLink, with which clients in one VPC (the consumer) reach a load balancer in another. They
+// connect to an endpoint, an interface in their own VPC. A ServiceLink is a veth pair (a virtual cable) between the
+// namespaces of the endpoint and of one of the load balancer's interfaces (a node).
+//
+// The endpoint translates each packet's destination to the node's address on the link. The source remains the client's
+// address, which may also exist in the service's VPC or at another consumer. So the node tells connections apart by
+// their destination, and routes replies by a number (mark) that it stores with each connection (ADR 207).
 
-// ServiceLinkPattern begins the device names of both ends of a ServiceLink.
+// ServiceLinkNamePrefix begins the device names of both ends of a ServiceLink.
 const ServiceLinkPattern = "pl-"
 
-// overlapSource replaces a consumer's source address if the load balancer node has the same address. The node would
+// substituteSource replaces a client's source address if the load balancer node has the same address. The node would
 // otherwise drop the packet as coming from itself.
 var overlapSource = netip.MustParseAddr("169.254.0.4")
 
 // LinkEnd is one namespace's end of a ServiceLink.
 type LinkEnd struct {
-	Name         string // the same at both ends
+	Name         string // the device's name, the same at both ends
 	Peer         string // the namespace of the other end
 	MAC, PeerMAC net.HardwareAddr
-	Address      netip.Addr // set only at the load balancer's end
+	Address      netip.Addr // the load balancer's address on the link; set only at its end
 	// Mark is the packet mark that routes a packet into the link. It is also the number of the routing table for such
 	// packets.
 	Mark int
@@ -41,8 +44,8 @@ func (e LinkEnd) Neighbour() Neighbour {
 	return Neighbour{Link: e.Name, IP: peerNextHop, MAC: e.PeerMAC}
 }
 
-// linkService adds a ServiceLink to the namespaces of its endpoint and its load balancer node. It does nothing while
-// either is on another host.
+// linkService adds a ServiceLink to the namespaces of its endpoint and its load balancer node. services has those
+// namespaces by interface ID. It does nothing while the endpoint or the node is on another host.
 func linkService(d *Desired, consumer Namespace, l ServiceLink, services map[string]*ServiceNamespace) error {
 	endpoint, node := services[l.Endpoint], services[l.Node]
 	if endpoint == nil || node == nil || endpoint.VPC != consumer.Name {
@@ -76,7 +79,8 @@ func linkService(d *Desired, consumer Namespace, l ServiceLink, services map[str
 			{Name: "PREROUTING", Policy: "ACCEPT", Rules: []string{restore}},
 			{Name: "OUTPUT", Policy: "ACCEPT", Rules: []string{restore}},
 		}})
-		// A guest of the service's VPC must not reach a link's address.
+		// Guests of the service's VPC (on eth0) must not reach the node's addresses on its links, which are all
+		// link-local.
 		tableNamed(node.Tables, "filter").add("INPUT", fmt.Sprintf("-d %s -i eth0 -j DROP", linkLocal))
 	}
 
@@ -86,8 +90,8 @@ func linkService(d *Desired, consumer Namespace, l ServiceLink, services map[str
 }
 
 // endpointTables returns the firewall of a PrivateLink endpoint. Only the consumer's VPC (eth0) can open connections,
-// and that VPC has already checked the endpoint's security groups. admitted has the rules for the connections that the
-// service accepts.
+// and that VPC has already checked the endpoint's security groups. service is the load balancer's address on the link,
+// and node is its address in its own VPC. admitted has the rules for the connections that the service accepts.
 func endpointTables(end LinkEnd, service, node netip.Addr, admitted []string) []Table {
 	const chainService = "service"
 	return []Table{
@@ -119,7 +123,7 @@ func endpointTables(end LinkEnd, service, node netip.Addr, admitted []string) []
 }
 
 // consumerIngressRules compiles an interface's ingress rules for clients in other VPCs. It skips rules that name a
-// security group, because no such client is a member.
+// security group as their source, because these clients belong to no group of this VPC.
 func (v VPC) consumerIngressRules(i Interface) []string {
 	var out []string
 	for _, g := range v.Groups {
@@ -143,7 +147,7 @@ func (v VPC) consumerIngressRules(i Interface) []string {
 	return slices.Compact(out)
 }
 
-// writeNode prints the settings that only load balancer nodes and PrivateLink endpoints have.
+// writeBalancerSettings prints the settings that only load balancer nodes and PrivateLink endpoints have.
 func (x ServiceNamespace) writeNode(b *strings.Builder) {
 	if x.Relays {
 		fmt.Fprintf(b, "  relays from %s\n", RelayRange)

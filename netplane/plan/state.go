@@ -6,35 +6,34 @@ import (
 	"slices"
 )
 
-// State records which interfaces have admitted a connection, and therefore let its replies pass. EC2 tracks connections
-// separately for each interface. Linux's connection tracker (conntrack) has only one entry for a connection in a
-// namespace, however many interfaces the connection crosses. So Mica records the interfaces in the entry's 128 label
-// bits. DESIGN.md has the details.
+// State records which interfaces' security groups have admitted a connection, and therefore let its replies pass. EC2
+// tracks connections separately for each interface. Linux's connection tracker (conntrack) has only one entry for a
+// connection in a namespace, however many interfaces the connection crosses. So Mica records the interfaces in the
+// entry's 128 flag bits, which are called labels.
 //
 // The bits are in the kernel's order. An entry that an earlier release of Mica created has no labels.
 type State [16]byte
 
-// The labels of a connection.
+// The labels of a connection, as bit numbers in State. A router is a guest that forwards packets for others.
 const (
 	// labelPartial means that the source or destination interface may be on this host without having admitted the
-	// connection. If it is not set, packets between ordinary interfaces need no further check.
+	// connection. Without this label, the connection's packets need no further check, except at routers.
 	labelPartial     = iota
 	labelSource      // the interface with the source address has sent the first packet
 	labelDestination // the interface with the destination address has admitted the first packet
 	labelBridged     // the source sent the packet directly to a MAC in its subnet, so no route applies
 	// The next two labels mean that the source or destination has admitted only a segment from the middle of a TCP
-	// connection. They let only the other end's reset return.
+	// connection. That lets a reset from the other end return, but no other reply.
 	labelSourceMidstream
 	labelDestinationMidstream
-	firstRouterLabel // even, so that the two labels of a router differ in their last bit
+	firstRouterLabel // the routers' labels start here; even, so that a router's two differ only in the last bit
 )
 
-// routerSlots is the number of routers that the labels can tell apart. A router is a guest that forwards packets for
-// others.
+// routerSlots is the number of routers that the labels can tell apart.
 const routerSlots = (len(State{})*8 - firstRouterLabel) / 2
 
-// routerLabels are the two labels of one router. They mean that it has received, or sent, a packet in the connection's
-// original direction.
+// routerLabels are the two labels of one router. They mean that the router has received, or sent, a packet in the
+// direction of the connection's first packet.
 type routerLabels struct{ received, sent int }
 
 // labelsOf derives a router's labels from its primary address, so they are the same on every host.
@@ -52,14 +51,15 @@ func (s State) with(labels ...int) State {
 	return s
 }
 
-// unlabelled reports whether an earlier release tracked the connection. Every interface lets such a connection pass.
+// unlabelled reports whether no label is set, which means that an earlier release of Mica admitted the connection.
+// Every interface lets such a connection pass.
 func (s State) unlabelled() bool { return s == State{} }
 
 // admittedBy reports whether one end has admitted the connection. end is labelSource or labelDestination.
 func (s State) admittedBy(end int) bool { return s.has(end) || s.unlabelled() }
 
-// HasEnd reports whether the source or the destination has admitted the connection. Such a conntrack entry has seen
-// both directions, whereas the entry of a router may have seen only one.
+// AdmittedByEitherEnd reports whether the source or the destination has admitted the connection. Such a conntrack entry
+// has seen both directions, whereas an entry that only a router has admitted may have seen only one.
 func (s State) HasEnd() bool { return s.admittedBy(labelSource) || s.admittedBy(labelDestination) }
 
 // Union merges two hosts' states of the same connection, as is needed when a guest migrates.
@@ -83,7 +83,7 @@ func (s State) Reversed() State {
 	var out State
 	for label := range len(s) * 8 {
 		switch {
-		// Not carried over.
+		// These labels are unset, or apply only in the original direction.
 		case !s.has(label), label == labelBridged, label == labelSourceMidstream, label == labelDestinationMidstream:
 		case label == labelPartial:
 			out = out.with(label)
@@ -98,19 +98,20 @@ func (s State) Reversed() State {
 	return out
 }
 
-// ExportState returns the state that a migrating guest takes to its new host. owns reports whether an address is the
-// guest's. The bool is false if the guest has not admitted the connection.
+// ExportState returns the labels of connection f that a migrating guest takes to its new host. owns reports whether an
+// address is the guest's. The bool is false if the guest has not admitted the connection.
 func (v VPC) ExportState(f Flow, owns func(netip.Addr) bool) (State, bool) {
 	_, admitted := v.guestLabels(f, owns)
 	return f.State, admitted
 }
 
-// ImportState returns the part of a connection's state that this host accepts from a guest that migrates here. The bool
-// is false if the guest has not admitted the connection.
+// ImportState returns the labels of connection f that this host accepts from a guest that migrates here. owns reports
+// whether an address is the guest's. The bool is false if the guest has not admitted the connection.
 func (v VPC) ImportState(f Flow, owns func(netip.Addr) bool) (State, bool) {
 	share, admitted := v.guestLabels(f, owns)
 
-	// If the other end is on this host, only this host knows whether that end has admitted the connection.
+	// If the other end is on this host, only this host knows whether that end has admitted the connection. So accept
+	// only the guest's own labels.
 	other := f.Src
 	if owns(f.Src) {
 		other = f.Dst
@@ -122,8 +123,8 @@ func (v VPC) ImportState(f Flow, owns func(netip.Addr) bool) (State, bool) {
 	return f.State, admitted
 }
 
-// guestLabels returns the labels of a connection that belong to one guest, plus labelPartial. admitted is false if the
-// guest has no label.
+// guestLabels returns the labels of a connection that belong to one guest, plus labelPartial. owns reports whether an
+// address is the guest's. admitted is false if the guest has no label.
 func (v VPC) guestLabels(f Flow, owns func(netip.Addr) bool) (share State, admitted bool) {
 	if owns(f.Src) && f.State.admittedBy(labelSource) {
 		share = share.with(labelSource)
@@ -149,10 +150,11 @@ func (s State) presentLabels(r routerLabels) []int {
 	return slices.DeleteFunc([]int{r.received, r.sent}, func(label int) bool { return !s.has(label) })
 }
 
-// The following functions return iptables matches that test or set a label, as iptables-save prints them.
-
+// matchLabel returns the iptables match for connections that have a label, as iptables-save prints it.
 func hasLabel(label int) string { return fmt.Sprintf(`-m connlabel --label "%d"`, label) }
 
+// matchNoLabel returns the iptables match for connections that lack a label.
 func lacksLabel(label int) string { return fmt.Sprintf(`-m connlabel ! --label "%d"`, label) }
 
+// setLabel returns the iptables match that sets a label on the packet's connection.
 func setLabel(label int) string { return hasLabel(label) + " --set" }

@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// String returns the plan as text, with a line for each object. Operators read it, and tests compare it with golden
-// files.
+// String returns the plan as text, with a line for each object. Operators read it, and tests compare it with the
+// expected text in testdata.
 func (d Desired) String() string {
 	var b strings.Builder
 	for _, n := range d.Namespaces {
@@ -31,6 +31,7 @@ func (d Desired) String() string {
 	return b.String()
 }
 
+// write appends the namespace to the plan's text.
 func (n Namespace) write(b *strings.Builder) {
 	fmt.Fprintf(b, "namespace %s\n", n.Name)
 	writeSysctls(b, n.Sysctls)
@@ -77,6 +78,7 @@ func (n Namespace) write(b *strings.Builder) {
 	}
 }
 
+// write appends the service's namespace to the plan's text.
 func (x ServiceNamespace) write(b *strings.Builder) {
 	fmt.Fprintf(b, "namespace %s behind %s of %s\n", x.Name, x.Port, x.VPC)
 	writeSysctls(b, x.Sysctls)
@@ -90,6 +92,7 @@ func (x ServiceNamespace) write(b *strings.Builder) {
 	x.writeNode(b)
 }
 
+// write appends the IPv6 checks to the plan's text. g may be nil.
 func (g *Guard6) write(b *strings.Builder) {
 	if g == nil {
 		return
@@ -118,6 +121,7 @@ func (r RoutingRule) String() string {
 	return s
 }
 
+// write appends the host's own namespace to the plan's text.
 func (r HostNamespace) write(b *strings.Builder) {
 	b.WriteString("host\n")
 	writeSysctls(b, r.Sysctls)
@@ -132,7 +136,7 @@ func (r HostNamespace) write(b *strings.Builder) {
 	writeLinks(b, r.Links, nil, r.Routes, r.Neighbours)
 }
 
-// String returns the member as ipset prints it.
+// String returns the set member as the ipset command prints it.
 func (m Member) String() string {
 	if m.Bits > 0 {
 		return netip.PrefixFrom(m.IP, m.Bits).String()
@@ -149,6 +153,7 @@ func writeSysctls(b *strings.Builder, list []Sysctl) {
 	}
 }
 
+// writeTables prints firewall tables under the name of the program that loads them, such as "iptables".
 func writeTables(b *strings.Builder, program string, tables []Table) {
 	for _, t := range tables {
 		program := program
@@ -165,6 +170,7 @@ func writeTables(b *strings.Builder, program string, tables []Table) {
 	}
 }
 
+// writeLinks prints devices, followed by addresses, routes and neighbour entries.
 func writeLinks(b *strings.Builder, links []Link, addrs []Address, routes []Route, neighs []Neighbour) {
 	for _, l := range links {
 		fmt.Fprintf(b, "  link %s %s mac %s mtu %d", l.Name, l.Kind, macOrNone(l.MAC), l.MTU)

@@ -10,14 +10,14 @@ import (
 // of another. But connections to the outside also cross the host's namespace, whose table all accounts share with the
 // host itself.
 
-// spareConnections is how many connections an address may always have. An account's quiet guests thus keep working
+// guaranteedConnections is how many connections an address may always have. An account's quiet guests thus keep working
 // while another of its guests is throttled.
 const spareConnections = 256
 
-// Throttle returns the public addresses that must not open or accept further connections. held has the number of
-// entries in the host's table, by account and address. free is the number of unused entries.
+// AddressesToThrottle returns the public addresses that must not open or accept further connections. held has the
+// number of entries that each account's addresses occupy in the host's table. free is the number of unused entries.
 //
-// An account is throttled when it holds as many entries as are still free. One account thus gets at most half of the
+// An account is throttled when it occupies as many entries as are still free. One account thus gets at most half of the
 // table, the next account half of the rest, and so on.
 func Throttle(held map[string]map[netip.Prefix]int, free int) (throttled []netip.Prefix) {
 	for _, addresses := range held {

@@ -6,48 +6,48 @@ import (
 )
 
 // This file has the firewall rules that make security groups stateful. The kernel's connection tracker (conntrack)
-// keeps an entry for each connection. The rules set and test labels on that entry, which record the interfaces that
-// have admitted the connection (see State).
+// keeps an entry for each connection. The rules set and test flag bits on that entry, called labels, which record the
+// interfaces that have admitted the connection. labelSource and labelDestination stand for the two ends. labelPartial
+// means that an end may not have admitted it. Each router (a guest that forwards packets for others) has labels too.
 
 // Chains of the filter table.
 const (
 	chainComplete      = "complete"       // for connections that both ends have admitted; only routers still need a check
 	chainTracked       = "tracked"        // for connections that one end may not have admitted
 	chainInvalid       = "invalid"        // for packets that conntrack cannot assign to a connection
-	chainResets        = "resets"         // see resets.go
-	chainSenderState   = "sender-state"   // passes a packet if its sender has admitted the connection
+	chainResets        = "resets"         // records TCP resets, so that they can return through a router
+	chainSenderState   = "sender-state"   // skips the sender's egress rules if the sender has admitted the connection
 	chainReceiverState = "receiver-state" // accepts a packet if its receiver has admitted the connection
 )
 
 // Chains of the security table, which set the labels. That table sees only the packets that the filter table has
 // accepted.
 const (
-	chainSent          = "sent"
-	chainReceived      = "received"
-	chainOwnerSent     = "owner-sent"
-	chainOwnerReceived = "owner-received"
+	chainSent          = "sent"           // chooses the label for the packet's sender
+	chainReceived      = "received"       // chooses the label for the packet's receiver
+	chainOwnerSent     = "owner-sent"     // the sender is the interface that has the source address
+	chainOwnerReceived = "owner-received" // the receiver is the interface that has the destination address
 )
 
-// Common iptables matches, as iptables-save prints them. The original direction is that of a connection's first packet.
-// A midstream segment is any TCP segment but the opening SYN.
+// Common iptables matches, as iptables-save prints them.
 const (
-	isEstablished = "-m conntrack --ctstate ESTABLISHED"
-	isOriginal    = isEstablished + " --ctdir ORIGINAL"
-	isReply       = isEstablished + " --ctdir REPLY"
-	isTracked     = "-m conntrack --ctstate RELATED,ESTABLISHED"
-	isReset       = "-p tcp -m tcp --tcp-flags RST RST"
-	isMidstream   = "-p tcp -m tcp ! --tcp-flags FIN,SYN,RST,ACK SYN"
-	fromTunnel    = "-m physdev --physdev-in vx-+"
-	toTunnel      = "-m physdev --physdev-out vx-+ --physdev-is-bridged"
+	isEstablished = "-m conntrack --ctstate ESTABLISHED"                 // a packet of a connection that has had a reply
+	isOriginal    = isEstablished + " --ctdir ORIGINAL"                  // such a packet in the direction of the first packet
+	isReply       = isEstablished + " --ctdir REPLY"                     // such a packet in the opposite direction
+	isTracked     = "-m conntrack --ctstate RELATED,ESTABLISHED"         // like matchEstablished, or an ICMP error about a connection
+	isReset       = "-p tcp -m tcp --tcp-flags RST RST"                  // a TCP reset
+	isMidstream   = "-p tcp -m tcp ! --tcp-flags FIN,SYN,RST,ACK SYN"    // any TCP segment but the opening SYN
+	fromTunnel    = "-m physdev --physdev-in vx-+"                       // a packet from another host
+	toTunnel      = "-m physdev --physdev-out vx-+ --physdev-is-bridged" // a packet that is bridged to another host
 )
 
-// EndedSet returns the name of the ipset of TCP connections that were ended because a security group forbids them. A
-// member consists of the server's address and the client's port and address. Without the set, the server's next segment
-// would count as a new connection, which its egress rules may allow.
+// EndedSet returns the name of the ipset (a kernel set that rules can match) of TCP connections that were ended because
+// a security group forbids them. A member consists of the server's address and the client's port and address. Without
+// the set, the server's next segment would count as a new connection, which its egress rules may allow.
 func EndedSet(f Family) string { return f.set("ended") }
 
-// trackedRules returns the rules of FORWARD that handle packets by their conntrack state. Most packets are accepted by
-// the rule for connections without labelPartial.
+// trackedRules returns the rules of the FORWARD chain that handle packets by their conntrack state. Most packets belong
+// to a connection that both ends have admitted (no labelPartial), and take a shortcut.
 func (n *namespaceBuilder) trackedRules() []string {
 	var out []string
 	if n.vpc.hasMiddleboxes() {
@@ -67,13 +67,14 @@ func (n *namespaceBuilder) trackedRules() []string {
 		"-m conntrack --ctstate INVALID -j "+chainInvalid)
 }
 
-// trackingChains returns the chains that trackedRules and the egress and ingress chains call.
+// trackingChains returns the chains that trackedRules and the security group checks jump to.
 func (n *namespaceBuilder) trackingChains() []Chain {
 	out := []Chain{
 		{Name: chainTracked, Rules: []string{
 			// RELATED packets are ICMP errors about a tracked connection.
 			"-m conntrack --ctstate RELATED -j ACCEPT",
-			"-i gw -j " + chainReceiverState, // accept replies from outside before the gateway's checks for new connections
+			// Accept replies from the internet gateway (gw) before its checks for new connections.
+			"-i gw -j " + chainReceiverState,
 		}},
 		{Name: chainInvalid, Rules: n.invalidRules()},
 		{Name: chainSenderState, Rules: []string{
@@ -97,9 +98,9 @@ func (n *namespaceBuilder) trackingChains() []Chain {
 	return out
 }
 
-// invalidRules handle packets that conntrack calls invalid. TCP segments and echo replies go on to the security groups,
-// because all packets look invalid to a router that sees only one direction of a connection. Invalid packets must not
-// cross the gateway ("gw"), because NAT cannot translate them.
+// invalidRules handle packets that conntrack calls invalid. TCP segments and echo replies go on to the security groups.
+// If only one direction of a connection passes through a router on this host, conntrack calls its packets invalid
+// although they are not. Invalid packets must not cross the internet gateway ("gw"), because NAT cannot translate them.
 func (n *namespaceBuilder) invalidRules() []string {
 	echoReply := Rule{ICMPType: [...]int{IPv4: 0, IPv6: 129}[n.family], ICMPCode: -1}
 
@@ -112,8 +113,8 @@ func (n *namespaceBuilder) invalidRules() []string {
 	}
 }
 
-// completeRules accept a packet unless it comes from or goes to a router, which is a guest that forwards packets for
-// others.
+// completeRules handle connections that both ends have admitted. They accept a packet at once, unless it comes from or
+// goes to a router, which must admit the connection too.
 func (n *namespaceBuilder) completeRules() []string {
 	out := []string{lacksLabel(labelSource) + " -j ACCEPT"} // an entry from an earlier release of Mica has no labels
 	for _, r := range n.routers() {
@@ -125,7 +126,8 @@ func (n *namespaceBuilder) completeRules() []string {
 }
 
 // securityTable returns the iptables table that records which interfaces have admitted a connection. Only packets in
-// the original direction set labels. Otherwise a server's reply would reopen a connection whose rule was removed.
+// the direction of the first packet set labels. If replies did too, a server could reopen a connection whose rule was
+// removed.
 func (n *namespaceBuilder) securityTable() Table {
 	const admitted = "admitted"
 
@@ -137,7 +139,8 @@ func (n *namespaceBuilder) securityTable() Table {
 		forward = append(forward, hasLabel(labelSource)+" "+isOriginal+" -g "+admitted)
 	}
 
-	// A midstream segment sets only a label that lets a reset return. It must not open the connection.
+	// A segment from the middle of a TCP connection sets only a label that lets a reset return. It must not open the
+	// connection.
 	ownerSent := []string{
 		isMidstream + " -m conntrack --ctstate NEW " + setLabel(labelPartial),
 		isMidstream + " " + setLabel(labelSourceMidstream) + " -j RETURN",
@@ -191,8 +194,9 @@ func (n *namespaceBuilder) receivedRules() (out []string) {
 	return append(out, "-g "+chainOwnerReceived)
 }
 
-// markPartialRule returns a rule that sets labelPartial. It is for packets whose source or destination (side) is a
-// local address, but which a router or NAT gateway sends or receives in place of that address's interface.
+// markPartialRule returns a rule that sets labelPartial on packets that satisfy match and whose source or destination
+// (side is "src" or "dst") is an address on this host. It is used where a router or NAT gateway handles the packet, so
+// that the interface with that address has not seen it.
 func (n *namespaceBuilder) markPartialRule(match, side string) string {
 	return fmt.Sprintf("%s -m set --match-set %s %s %s -j RETURN", match, n.family.set(setLocal), side, setLabel(labelPartial))
 }

@@ -11,7 +11,8 @@ import (
 // TunnelPort is the standard UDP port of VXLAN (RFC 7348), the protocol that carries guests' frames between hosts.
 const TunnelPort = 4789
 
-// Endpoint returns the address of the entry's host. It includes the port only if that is not the standard port.
+// Endpoint returns the address of the host to which the entry sends a MAC's frames. It includes the port only if that
+// is not the standard port.
 func (f FDBEntry) Endpoint() string {
 	if f.Port == TunnelPort {
 		return f.Host.String()
@@ -32,9 +33,9 @@ func (h Host) tunnelPorts() []int {
 }
 
 // addTunnelFilter makes the host accept VXLAN packets only from hosts that share a VPC with it. VXLAN has no
-// authentication, so any other sender could inject frames into a VPC. vnis are the VXLAN network identifiers of Mica's
-// tunnels, and members are the interfaces on other hosts. Other software's tunnels keep working if the kernel can match
-// packets by VNI.
+// authentication, so any other sender could inject frames into a VPC. vnis are the VXLAN network identifiers (VNIs) of
+// Mica's tunnels, and members are the VPCs' interfaces on other hosts. Other software's tunnels keep working if the
+// kernel can match packets by VNI.
 func (r *HostNamespace) addTunnelFilter(h Host, vnis []int, members []Remote) {
 	vnis = slices.DeleteFunc(vnis, func(v int) bool { return v <= 0 || v >= 1<<24 })
 	if len(vnis) == 0 {
@@ -50,10 +51,11 @@ func (r *HostNamespace) addTunnelFilter(h Host, vnis []int, members []Remote) {
 
 	guard := Chain{Name: r.ChainPrefix + "TUNNELS"}
 	for _, a := range sortedKeys(from) {
-		// Require this host's address on the cluster's network, because the other hosts block their guests from that
-		// address.
+		// Check the destination too. Another host's guests can send with that host's source address, and h.Underlay is
+		// the address that they are known to be blocked from.
 		between := fmt.Sprintf("-s %s/32 -d %s/32", a, h.Underlay)
-		if h.Admission != AdmitPlain { // accept at once, because the host's own firewall does not know the WireGuard devices
+		// ACCEPT, not RETURN: the host's other firewall rules might drop packets from WireGuard devices.
+		if h.Admission != AdmitPlain {
 			guard.Rules = append(guard.Rules, fmt.Sprintf("%s -i %s+ -j ACCEPT", between, WireGuardPattern(h.Prefix)))
 		}
 		if h.Admission != AdmitEncrypted {
@@ -67,7 +69,8 @@ func (r *HostNamespace) addTunnelFilter(h Host, vnis []int, members []Remote) {
 		guard.Rules = append(guard.Rules, dropVNIs(vnis)...)
 	}
 
-	// Call the chain first in Mica's INPUT chain, which is created if no VPC has a gateway.
+	// Call the chain first in Mica's INPUT chain. That chain does not exist yet if no VPC has an internet gateway, and
+	// is then created below.
 	jump := fmt.Sprintf("-p udp -m udp --dport %d -j %s", h.TunnelPort, guard.Name)
 	for i, t := range r.Tables {
 		if t.Name != "filter" {
@@ -86,7 +89,7 @@ func (r *HostNamespace) addTunnelFilter(h Host, vnis []int, members []Remote) {
 	r.Jumps = append(r.Jumps, Jump{"filter", "INPUT", r.ChainPrefix + "INPUT"})
 }
 
-// dropVNIs returns rules that drop VXLAN packets with the given network identifiers. iptables cannot parse VXLAN, so
+// dropVNIRules returns rules that drop VXLAN packets with the given network identifiers. iptables cannot parse VXLAN, so
 // the u32 match reads raw bytes. Its expression skips the IP header, and compares the three bytes at offset 12 from the
 // start of the UDP header.
 func dropVNIs(vnis []int) []string {
