@@ -76,7 +76,7 @@ func TestKilledAfterAllWasBroughtOver(t *testing.T) {
 	if err := s.SyncAndForgetSource(id); err == nil {
 		t.Error("it lacks all, and is settled")
 	}
-	require.NoError(t, s.KeepSource(id))
+	require.NoError(t, s.RecordSource(id))
 	path := filepath.Join(s.volumeDir(), id+extension)
 	run(t, "qemu-io", "-f", "qcow2", "-c", "write -P 9 512M 4k", path) // by its guest
 	pulls(t, path, socket)

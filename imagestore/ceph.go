@@ -33,7 +33,7 @@ type Ceph struct {
 const cephPoolFile = "ceph-pool"
 
 // validCephName matches the pool names, prefixes and user names that are safe in the arguments of rbd and QEMU.
-var cephName = regexp.MustCompile(`^\w[\w.-]*$`)
+var validCephName = regexp.MustCompile(`^\w[\w.-]*$`)
 
 // UseCeph makes the store create new volumes in a Ceph pool. An empty pool name means that Ceph is not used. Once a
 // store has used a pool, UseCeph refuses a different pool or prefix, or none, because the existing volumes would appear
@@ -49,7 +49,7 @@ func (s *Store) UseCeph(c Ceph) error {
 		return err
 	case c.Pool == "":
 		return nil
-	case !cephName.MatchString(c.Pool) || !cephName.MatchString(c.Prefix) || !cephName.MatchString(c.User) || !filepath.IsAbs(c.Config) || strings.Contains(c.Config, ":"):
+	case !validCephName.MatchString(c.Pool) || !validCephName.MatchString(c.Prefix) || !validCephName.MatchString(c.User) || !filepath.IsAbs(c.Config) || strings.Contains(c.Config, ":"):
 		return errors.New("the Ceph pool, Ceph user and storage names can only contain letters, digits and _ . " +
 			"-, and the path of ceph.conf must be absolute and contain no colon")
 	}

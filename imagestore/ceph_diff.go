@@ -89,18 +89,18 @@ func (m *Marks) remove(ctx context.Context, unwanted func(name string, created t
 const DiffUnit = 4 << 20
 
 // UnitState says whether one unit of a volume has data, and whether that data has changed.
-type Unit byte
+type UnitState byte
 
 // The states of a unit.
 const (
-	Hole      Unit = iota // has no data now, and reads as zeros
-	Changed               // may differ from the parent (the previous EBS snapshot), so it must be read
-	Unchanged             // has the same data as in the parent
+	Hole      UnitState = iota // has no data now, and reads as zeros
+	Changed                    // may differ from the parent (the previous EBS snapshot), so it must be read
+	Unchanged                  // has the same data as in the parent
 )
 
 // Diff compares the volume with the EBS snapshot parent, and returns the state of each unit. If parent has no mark, no
 // unit is Unchanged. Diff leaves a temporary mark behind.
-func (m *Marks) Diff(ctx context.Context, parent string) ([]Unit, error) {
+func (m *Marks) Diff(ctx context.Context, parent string) ([]UnitState, error) {
 	// Creating a mark also makes the guest's QEMU flush its cached writes to Ceph. The timeout is longer than Add's,
 	// because after a failure here the whole volume must be read, which is worse for a Ceph that is already slow.
 	name, err := m.add(ctx, time.Minute)
@@ -124,7 +124,7 @@ func (m *Marks) Diff(ctx context.Context, parent string) ([]Unit, error) {
 		return nil, err
 	}
 
-	units := make([]Unit, now.Size/DiffUnit)
+	units := make([]UnitState, now.Size/DiffUnit)
 	for _, e := range allocated {
 		setUnits(units, e.Offset, e.Length, kind)
 	}
@@ -137,7 +137,7 @@ func (m *Marks) Diff(ctx context.Context, parent string) ([]Unit, error) {
 // AddOverwritten sets to Changed every unit that the guest has overwritten or discarded since QEMU began a backup. Diff
 // describes the volume as it is now, so a Hole may have had data when the backup began. QEMU saves such old data in the
 // file scratch, which therefore tells which units those are. Call it after Diff, and after QEMU has flushed the file.
-func AddOverwritten(ctx context.Context, units []Unit, scratch string) error {
+func AddOverwritten(ctx context.Context, units []UnitState, scratch string) error {
 	var extents []struct {
 		Start, Length int64
 		Data          bool
@@ -157,7 +157,7 @@ func AddOverwritten(ctx context.Context, units []Unit, scratch string) error {
 }
 
 // setUnits sets the state of every unit that overlaps a range of bytes.
-func setUnits(units []Unit, offset, length int64, to Unit) {
+func setUnits(units []UnitState, offset, length int64, to UnitState) {
 	for n := offset / DiffUnit; n*DiffUnit < offset+length && n < int64(len(units)); n++ {
 		units[n] = to
 	}

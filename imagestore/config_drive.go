@@ -89,22 +89,24 @@ func noCloudVolume() []byte {
 			[]byte{70, 1, 1, 0, 0, 0, 0, flags, 0, 0}, both16(1), []byte{byte(len(name))}, []byte(name))
 	}
 
-	out := make([]byte, sectors*cdSector)
-	put := func(sector, offset int, parts ...[]byte) { copy(out[sector*cdSector+offset:], slices.Concat(parts...)) }
+	out := make([]byte, sectors*cdSectorSize)
+	put := func(sector, offset int, parts ...[]byte) {
+		copy(out[sector*cdSectorSize+offset:], slices.Concat(parts...))
+	}
 
 	const identity = "instance-id: mica\n"
 	const pathTableSize = 10
-	self := record("\x00", directory, root, cdSector)
+	self := record("\x00", directory, root, cdSectorSize)
 	put(descriptor, 0, []byte("\x01CD001\x01\x00"), bytes.Repeat([]byte(" "), 64))
 	put(descriptor, 40, []byte("cidata"))
 	put(descriptor, 80, both32(sectors))
-	put(descriptor, 120, both16(1), both16(1), both16(cdSector), both32(pathTableSize),
+	put(descriptor, 120, both16(1), both16(1), both16(cdSectorSize), both32(pathTableSize),
 		le.AppendUint64(nil, littlePaths), be.AppendUint64(nil, bigPaths<<32), self)
 	put(descriptor, 881, []byte{1})
 	put(terminator, 0, []byte("\xffCD001\x01"))
 	put(littlePaths, 0, []byte{1, 0}, le.AppendUint32(nil, root), le.AppendUint16(nil, 1))
 	put(bigPaths, 0, []byte{1, 0}, be.AppendUint32(nil, root), be.AppendUint16(nil, 1))
-	put(root, 0, self, record("\x01", directory, root, cdSector),
+	put(root, 0, self, record("\x01", directory, root, cdSectorSize),
 		record("META-DATA;1", file, metaData, len(identity)), record("USER-DATA;1", file, userData, len(configDriveUserData)))
 	put(metaData, 0, []byte(identity))
 	put(userData, 0, []byte(configDriveUserData))

@@ -61,7 +61,7 @@ func operate(op, dir, arg string) error {
 			return err
 		}
 		var tpm string
-		if tpm, err = s.TPM(vol1); err == nil {
+		if tpm, err = s.TPMPath(vol1); err == nil {
 			err = os.WriteFile(tpm, nil, 0o600)
 		}
 	case "receive":

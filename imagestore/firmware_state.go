@@ -10,7 +10,7 @@ import (
 	"strings"
 )
 
-// Extensions of the files that hold a guest's UEFI variables and the state of its TPM (Trusted Platform Module). Both
+// Extensions of the files that hold a guest's UEFI variables and the state of its TPMPath (Trusted Platform Module). Both
 // files belong to the volume that the guest boots from. The variables are a raw image of flash memory, which the guest
 // writes and the store does not parse.
 const (
@@ -20,7 +20,7 @@ const (
 
 // VariablesFile returns the path and size of a volume's file of UEFI variables, or ErrNotFound. The file is moved and
 // deleted with the volume.
-func (s *Store) Variables(volume string) (path string, size int64, err error) {
+func (s *Store) VariablesFile(volume string) (path string, size int64, err error) {
 	path, err = s.volumePath(volume)
 	if err != nil {
 		return "", 0, err
@@ -82,9 +82,9 @@ func (s *Store) AddVariables(ctx context.Context, volume string, flash []byte) (
 	return path, err
 }
 
-// TPMPath returns the path of a volume's TPM state file. The caller writes the file, which is moved and deleted with
+// TPMPath returns the path of a volume's TPMPath state file. The caller writes the file, which is moved and deleted with
 // the volume.
-func (s *Store) TPM(volume string) (string, error) {
+func (s *Store) TPMPath(volume string) (string, error) {
 	path, err := s.volumePath(volume)
 	return sidecarPath(path, tpmExtension), err
 }
@@ -105,12 +105,14 @@ func (s *Store) removeVolume(id string) error {
 
 // sidecarPath returns the path of a file that accompanies a volume's disk. It is diskPath with its extension replaced
 // by newExtension.
-func sidecarPath(volume, of string) string { return strings.TrimSuffix(volume, extension) + of }
+func sidecarPath(diskPath, newExtension string) string {
+	return strings.TrimSuffix(diskPath, extension) + newExtension
+}
 
 // removeSidecar durably removes the file at sidecarPath. It skips the fsync if the file does not exist.
-func removeSidecar(volume, of string) error {
-	if _, err := os.Lstat(sidecarPath(volume, of)); errors.Is(err, fs.ErrNotExist) {
+func removeSidecar(diskPath, newExtension string) error {
+	if _, err := os.Lstat(sidecarPath(diskPath, newExtension)); errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
-	return remove(sidecarPath(volume, of))
+	return remove(sidecarPath(diskPath, newExtension))
 }

@@ -69,7 +69,7 @@ func checkInFile(what string, offset, length uint64, size int64) error {
 	return nil
 }
 
-func powerOfTwo(n uint64) bool { return bits.OnesCount64(n) == 1 }
+func isPowerOfTwo(n uint64) bool { return bits.OnesCount64(n) == 1 }
 
 // blockCount returns how many blocks of block bytes a disk of virtual bytes needs, rounded up.
 func blockCount(virtual, block uint64) uint64 {

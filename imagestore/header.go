@@ -127,7 +127,7 @@ func parseHeader(r io.ReaderAt) (*header, error) {
 	}
 
 	if backingOffset != 0 || backingLength != 0 {
-		if h.backingFile, err = readBacking(r, backingOffset, backingLength, h.clusterSize()); err != nil {
+		if h.backingFile, err = readBackingName(r, backingOffset, backingLength, h.clusterSize()); err != nil {
 			return nil, err
 		}
 	}
@@ -162,7 +162,7 @@ func (h *header) parseV3(b []byte) error {
 
 // readBackingName returns the name of the backing file. The format requires the name to be in the first cluster and at most
 // 1023 bytes long.
-func readBacking(r io.ReaderAt, offset uint64, length uint32, cluster int64) (string, error) {
+func readBackingName(r io.ReaderAt, offset uint64, length uint32, cluster int64) (string, error) {
 	if offset < headerV2Length || offset > uint64(cluster) || length == 0 || length > 1023 || int64(offset)+int64(length) > cluster {
 		return "", refuse("backing file", "the header refers to a backing file (offset %d, length %d)", offset, length)
 	}

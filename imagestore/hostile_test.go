@@ -140,16 +140,16 @@ func hostileFiles(t *testing.T, l lure) []hostileFile {
 		{"VMDK with a second extent", "external data file", edit(vmdk, text(sector+850, flat+"\n"))},
 		{"VMDK without a description", "backing file", edit(vmdk, le64(28, 0))},
 		{"VMDK with tables outside", "truncated", edit(vmdk, le64(56, 1<<40))},
-		{"VHD over another", "backing file", edit(vhd, patch(60, uint32(vhdDifferencing)), resum(0, vhdFooter, 64))},
-		{"VHD with a parent's name", "backing file", edit(vhd, text(sector+64, l.file), resum(sector, vhdHeader, 36))},
-		{"VHD with a parent's place", "backing file", edit(vhd, text(sector+576, "W2ku"), resum(sector, vhdHeader, 36))},
-		{"VHD of 2^63 bytes", "tables", edit(vhd, patch(48, uint64(1<<63)), resum(0, vhdFooter, 64))},
-		{"VHD that ends before its disk", "truncated", edit(fixed, func(b []byte) []byte { return b[len(b)-vhdFooter-sector:] })},
+		{"VHD over another", "backing file", edit(vhd, patch(60, uint32(vhdDifferencing)), resum(0, vhdFooterSize, 64))},
+		{"VHD with a parent's name", "backing file", edit(vhd, text(sector+64, l.file), resum(sector, vhdHeaderSize, 36))},
+		{"VHD with a parent's place", "backing file", edit(vhd, text(sector+576, "W2ku"), resum(sector, vhdHeaderSize, 36))},
+		{"VHD of 2^63 bytes", "tables", edit(vhd, patch(48, uint64(1<<63)), resum(0, vhdFooterSize, 64))},
+		{"VHD that ends before its disk", "truncated", edit(fixed, func(b []byte) []byte { return b[len(b)-vhdFooterSize-sector:] })},
 		{"VHDX with a parent", "backing file", edit(vhdx, le32(values+4, vhdxHasParent))},
 		{"VHDX with a parent's place", "backing file", edit(vhdx, text(sectors, "\x2d\x5f\xd3\xa8\x0b\xb3\x4d\x45\xab\xf7\xd3\xd8\x48\x34\xab\x0c"))},
 		{"VHDX with sectors of 4096 bytes", "sector size", edit(vhdx, le32(sectorSize, 4096))},
-		{"VHDX with two tables of regions", "corrupt", edit(vhdx, le64(vhdxRegions+vhdxTable+vhdxRegionHeader+16, 1<<20))},
-		{"VHDX with metadata outside", "truncated", edit(vhdx, le64(vhdxRegions+vhdxRegionHeader+16, 1<<50), le64(vhdxRegions+vhdxTable+vhdxRegionHeader+16, 1<<50))},
+		{"VHDX with two tables of regions", "corrupt", edit(vhdx, le64(vhdxRegionTableOffset+vhdxTableSize+vhdxRegionHeaderSize+16, 1<<20))},
+		{"VHDX with metadata outside", "truncated", edit(vhdx, le64(vhdxRegionTableOffset+vhdxRegionHeaderSize+16, 1<<50), le64(vhdxRegionTableOffset+vhdxTableSize+vhdxRegionHeaderSize+16, 1<<50))},
 		{"VDI over another", "backing file", edit(vdi, text(440, "parent's own UUID"))},
 		{"VDI that is a snapshot", "backing file", edit(vdi, le32(76, 4))},
 		{"VDI with a table outside", "truncated", edit(vdi, le32(340, 1<<31))},
@@ -171,9 +171,9 @@ func hostileFiles(t *testing.T, l lure) []hostileFile {
 		{"gz of nothing without end", "contents", gzipped(t, make([]byte, 256<<20))},
 		{"gz in gz in gz in gz in gz", "packed", gzipped(t, gzipped(t, gzipped(t, gzipped(t, gzipped(t, rawBytes)))))},
 		{"xz that needs 1.5 GiB", "packed", filtered(t, rawBytes, "xz", "--lzma2=dict=1536MiB,mf=hc3,nice=16")},
-		{"raw that ends as a VHD over another", "backing file", edit(append(rawBytes, fixed[len(fixed)-vhdFooter:]...), func(b []byte) []byte {
-			at := len(b) - vhdFooter
-			return resum(at, vhdFooter, 64)(patch(at+60, uint32(vhdDifferencing))(b))
+		{"raw that ends as a VHD over another", "backing file", edit(append(rawBytes, fixed[len(fixed)-vhdFooterSize:]...), func(b []byte) []byte {
+			at := len(b) - vhdFooterSize
+			return resum(at, vhdFooterSize, 64)(patch(at+60, uint32(vhdDifferencing))(b))
 		})},
 		{"a page", "contents", []byte("<html>" + l.file + "</html>")},
 	}
@@ -330,7 +330,7 @@ func FuzzForeign(f *testing.F) {
 		if format == "vhdx" {
 			b = b[:2<<20+128<<10] // with the metadata
 		}
-		for _, at := range []int{12, 28, 56, 340, 368, vhdxRegions + 16, 2<<20 + 32} {
+		for _, at := range []int{12, 28, 56, 340, 368, vhdxRegionTableOffset + 16, 2<<20 + 32} {
 			f.Add(b, at, ^uint64(0), len(b))
 		}
 	}

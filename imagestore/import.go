@@ -56,7 +56,7 @@ func (s *Store) ImportFile(ctx context.Context, path string, opt Options) (Info,
 // A failed import leaves no files behind. *RefusedError, ErrDigest and ErrNoSpace identify the failures that a user can
 // fix.
 func (s *Store) Import(ctx context.Context, src io.Reader, opt Options) (Info, error) {
-	disk, err := s.Examine(ctx, src, opt)
+	disk, err := s.PrepareDisk(ctx, src, opt)
 	if err != nil {
 		return Info{}, err
 	}
@@ -66,7 +66,7 @@ func (s *Store) Import(ctx context.Context, src io.Reader, opt Options) (Info, e
 
 // PrepareDisk validates and converts a disk as Import does, but does not add it to the store. The disk's temporary file
 // exists until Close.
-func (s *Store) Examine(ctx context.Context, src io.Reader, opt Options) (*Disk, error) {
+func (s *Store) PrepareDisk(ctx context.Context, src io.Reader, opt Options) (*Disk, error) {
 	want := strings.ToLower(opt.SHA256)
 	if want != "" && !validDigest(want) {
 		return nil, fmt.Errorf("%w: %q is not a SHA-256 digest (64 hexadecimal digits)", ErrDigest, opt.SHA256)

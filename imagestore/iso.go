@@ -21,11 +21,11 @@ func isISO(file io.ReaderAt, format, expected Format) (bool, error) {
 // The layout of a bootable CD, from the El Torito specification 1.0 and section 13.3.2.1 of the UEFI specification. The
 // boot record points to the boot catalog, which lists the CD's boot loaders in one section per kind of firmware.
 const (
-	cdSector      = 2048                                   // bytes
-	bootRecord    = 17 * cdSector                          // from the start of the CD
-	bootRecordID  = "\x00CD001\x01EL TORITO SPECIFICATION" // the first bytes of the boot record
-	catalogSector = 0x47                                   // where the boot record holds the catalog's sector number
-	catalogEntry  = 32                                     // bytes
+	cdSectorSize         = 2048                                   // bytes
+	bootRecordOffset     = 17 * cdSectorSize                      // from the start of the CD
+	bootRecordID         = "\x00CD001\x01EL TORITO SPECIFICATION" // the first bytes of the boot record
+	catalogPointerOffset = 0x47                                   // where the boot record holds the catalog's sector number
+	catalogEntrySize     = 32                                     // bytes
 
 	// The first byte of a catalog entry gives its kind. The first three kinds begin a section; the last is a boot
 	// loader.
@@ -38,17 +38,17 @@ const (
 // isoBootMode returns the firmware that can boot a CD: BootBIOS, BootUEFI or BootEither. It returns BootBIOS for a CD
 // that is not bootable.
 func isoBootMode(file io.ReaderAt) string {
-	sector := make([]byte, cdSector)
-	if _, err := file.ReadAt(sector, bootRecord); err != nil || string(sector[:len(bootRecordID)]) != bootRecordID {
+	sector := make([]byte, cdSectorSize)
+	if _, err := file.ReadAt(sector, bootRecordOffset); err != nil || string(sector[:len(bootRecordID)]) != bootRecordID {
 		return BootBIOS
 	}
-	catalog := int64(binary.LittleEndian.Uint32(sector[catalogSector:])) * cdSector
+	catalog := int64(binary.LittleEndian.Uint32(sector[catalogPointerOffset:])) * cdSectorSize
 	if _, err := file.ReadAt(sector, catalog); err != nil || sector[0] != validationEntry {
 		return BootBIOS
 	}
 
 	boots, platform := map[byte]bool{}, byte(platformBIOS)
-	for at := 0; at < len(sector); at += catalogEntry {
+	for at := 0; at < len(sector); at += catalogEntrySize {
 		switch sector[at] {
 		case validationEntry, sectionHeader, lastSectionHeader:
 			platform = sector[at+1]

@@ -52,7 +52,7 @@ func (s *Store) exportOVA(ctx context.Context, disk string, from Format) (*Expor
 }
 
 // micaExportInfo is the text in ovfTemplate by which an import recognizes an OVA that Mica exported.
-const exportedByMica = "An image exported by Mica"
+const micaExportInfo = "An image exported by Mica"
 
 // ovfTemplate is the descriptor of an exported OVA: a machine with 2 processors, 2 GiB of memory, a network card and
 // the disk. These are fixed, because an image does not specify a machine. The format's arguments are the bytes of the
@@ -67,7 +67,7 @@ const ovfTemplate = `<?xml version="1.0" encoding="UTF-8"?>
   </DiskSection>
   <NetworkSection><Info>Networks</Info><Network ovf:name="network"/></NetworkSection>
   <VirtualSystem ovf:id="image">
-    <Info>` + exportedByMica + `</Info>
+    <Info>` + micaExportInfo + `</Info>
     <VirtualHardwareSection>
       <Info>Hardware</Info>
       <Item><rasd:ElementName>processors</rasd:ElementName><rasd:InstanceID>1</rasd:InstanceID><rasd:ResourceType>3</rasd:ResourceType><rasd:VirtualQuantity>2</rasd:VirtualQuantity></Item>

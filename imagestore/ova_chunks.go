@@ -10,12 +10,12 @@ import (
 
 // chunkNamePattern matches the name of a chunk: a part of a large file that was split in an OVA (a VM's archive). The
 // OVF standard (DSP0243) appends a nine-digit number to the file's name.
-var chunkName = regexp.MustCompile(`^(.+)\.(\d{9})$`)
+var chunkNamePattern = regexp.MustCompile(`^(.+)\.(\d{9})$`)
 
 // keepChunk saves an archive member to a temporary file if it is a chunk. Chunks are not decoded until the archive has
 // ended, because a file is compressed before it is split, and a zip file can list its chunks in any order.
 func (u *unpacker) keepChunk(in io.Reader, name string) (isChunk bool, err error) {
-	m := chunkName.FindStringSubmatch(name)
+	m := chunkNamePattern.FindStringSubmatch(name)
 	if m == nil || u.isInDescriptor(name) || isAppleDouble(name) {
 		return false, nil
 	}

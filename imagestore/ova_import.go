@@ -52,7 +52,7 @@ func (u *unpacker) readDescriptor(in io.Reader, name string) {
 }
 
 // refuseDescriptor returns the error for an OVF descriptor that cannot be used.
-func unusableDescriptor(reason error) error {
+func refuseDescriptor(reason error) error {
 	return refuse("contents", "the OVF descriptor cannot be used, because %v. To import a disk without the machine's settings, "+
 		"unpack the archive if there is one, and import the disk's file", reason)
 }
@@ -85,12 +85,12 @@ func (u *unpacker) remainingBytes() int64 {
 }
 
 // addDisk copies a disk from in to a temporary file, and adds it to u.disks. name is its name in the archive.
-func (u *unpacker) add(in io.Reader, name string) error {
+func (u *unpacker) addDisk(in io.Reader, name string) error {
 	switch {
 	case len(u.disks) > 0 && !u.opt.AllDisks:
-		return severalDisks(u.disks[0].name, name, "")
+		return refuseSeveralDisks(u.disks[0].name, name, "")
 	case len(u.disks) == MaxDisks:
-		return tooManyDisks()
+		return refuseTooManyDisks()
 	}
 
 	disk, err := u.s.copyToTemp(u.ctx, in, u.remainingBytes())
@@ -103,12 +103,12 @@ func (u *unpacker) add(in io.Reader, name string) error {
 
 // refuseSeveralDisks returns the error for an archive in which only one disk was expected. reason is appended to the
 // names of two of its disks.
-func severalDisks(first, second, reason string) error {
+func refuseSeveralDisks(first, second, reason string) error {
 	return refuse("contents", "the archive contains several disks (including %.80q and %.80q)%s: unpack it, and import the boot disk",
 		first, second, reason)
 }
 
-func tooManyDisks() error {
+func refuseTooManyDisks() error {
 	return refuse("contents", "the archive has more than %d disks, which is the limit of an instance", MaxDisks)
 }
 
@@ -118,11 +118,11 @@ func (u *unpacker) takeDisks() (_ *unpacked, err error) {
 	out := &unpacked{}
 	switch {
 	case u.ovfErr != nil && u.opt.AllDisks: // without AllDisks, only a disk is wanted, so a bad descriptor is ignored
-		return nil, unusableDescriptor(u.ovfErr)
+		return nil, refuseDescriptor(u.ovfErr)
 	case u.ovf == nil && len(u.disks) > 1:
-		return nil, severalDisks(u.disks[0].name, u.disks[1].name, " but no OVF descriptor")
+		return nil, refuseSeveralDisks(u.disks[0].name, u.disks[1].name, " but no OVF descriptor")
 	case u.ovf != nil && len(u.disks) > 1 && !u.hasRoot():
-		return nil, severalDisks(u.disks[0].name, u.disks[1].name, ", and its OVF descriptor names none of them")
+		return nil, refuseSeveralDisks(u.disks[0].name, u.disks[1].name, ", and its OVF descriptor names none of them")
 	case u.ovf != nil:
 		out.appliance = &u.ovf.Appliance
 	}
@@ -134,10 +134,10 @@ func (u *unpacker) takeDisks() (_ *unpacked, err error) {
 	}
 
 	if len(u.ovf.disks) > MaxDisks {
-		return nil, tooManyDisks()
+		return nil, refuseTooManyDisks()
 	}
 	for _, d := range u.ovf.disks {
-		file, err := u.take(d)
+		file, err := u.takeDisk(d)
 		if err != nil {
 			out.discard()
 			return nil, err
@@ -149,7 +149,7 @@ func (u *unpacker) takeDisks() (_ *unpacked, err error) {
 }
 
 // takeDisk removes a disk's file from the unpacker and returns it. For an empty disk, it creates a sparse raw file.
-func (u *unpacker) take(d describedDisk) (*tempFile, error) {
+func (u *unpacker) takeDisk(d describedDisk) (*tempFile, error) {
 	if d.file != "" {
 		at := slices.IndexFunc(u.disks, func(a archiveDisk) bool { return d.hasFile(a.name) })
 		if at < 0 {

@@ -13,7 +13,7 @@ import (
 
 // maxDescriptorBytes limits the size of an OVF descriptor, the XML file with the settings of an exported VM.
 // Descriptors with license texts reach a few hundred KiB.
-const maxDescriptor = 4 << 20
+const maxDescriptorBytes = 4 << 20
 
 // maxDescriptorElements limits the XML elements in a descriptor. It is ten times the number in a large real descriptor.
 const maxDescriptorElements = 20_000
@@ -101,9 +101,9 @@ type ovfSystem struct {
 	} `xml:"BootOrderSection"`
 	// Machine holds the settings that only VirtualBox writes.
 	Machine struct {
-		Firmware ovfKind `xml:"Hardware>Firmware"`
-		TPM      ovfKind `xml:"Hardware>TrustedPlatformModule"`
-		UUID     string  `xml:"uuid,attr"`
+		Firmware ovfTypeElement `xml:"Hardware>Firmware"`
+		TPM      ovfTypeElement `xml:"Hardware>TrustedPlatformModule"`
+		UUID     string         `xml:"uuid,attr"`
 		Adapters []struct {
 			Enabled string `xml:"enabled,attr"`
 			MAC     string `xml:"MACAddress,attr"`
@@ -145,7 +145,7 @@ type ovfSetting struct {
 }
 
 // ovfTypeElement is an element of which only the attribute "type" is needed.
-type ovfKind struct {
+type ovfTypeElement struct {
 	Type string `xml:"type,attr"`
 }
 
@@ -154,7 +154,7 @@ type ovfKind struct {
 func parseDescriptor(r io.Reader) (*descriptor, error) {
 	var e ovfEnvelope
 	if err := decodeOVF(r, &e); err != nil {
-		return nil, fmt.Errorf("it is not valid XML of at most %d MiB (%.100s)", maxDescriptor>>20, err)
+		return nil, fmt.Errorf("it is not valid XML of at most %d MiB (%.100s)", maxDescriptorBytes>>20, err)
 	}
 	systems := e.allSystems()
 	switch {
@@ -176,13 +176,13 @@ func parseDescriptor(r io.Reader) (*descriptor, error) {
 	}
 	d := &descriptor{Appliance: s.appliance(), system: s}
 	var root ovfItem
-	if d.disks, root, err = e.resolve(items, s.Properties); err != nil {
+	if d.disks, root, err = e.resolveDisks(items, s.Properties); err != nil {
 		return nil, err
 	}
 
 	// An OVA that Mica exported names an IDE controller, which other hypervisors understand. Its guest ran on virtio,
 	// though, and may have no IDE driver.
-	d.Virtio = strings.Contains(strings.ToLower(s.item(root.Parent).ResourceSubType), "virtio") || s.Info == exportedByMica
+	d.Virtio = strings.Contains(strings.ToLower(s.item(root.Parent).ResourceSubType), "virtio") || s.Info == micaExportInfo
 	return d, nil
 }
 

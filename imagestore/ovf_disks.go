@@ -44,7 +44,7 @@ func (s *ovfSystem) disks() ([]ovfItem, error) {
 
 // resolveDisks finds the disk that each hardware item refers to. It returns the disks with the boot disk first, and as
 // root the boot disk's item. properties are the machine's settings, to which a disk's capacity may refer.
-func (e *ovfEnvelope) resolve(items []ovfItem, properties []ovfSetting) (disks []describedDisk, root ovfItem, err error) {
+func (e *ovfEnvelope) resolveDisks(items []ovfItem, properties []ovfSetting) (disks []describedDisk, root ovfItem, err error) {
 	// Some exporting programs list a disk that no hardware item refers to. Such disks go to the items that name no
 	// disk.
 	spare := slices.DeleteFunc(slices.Clone(e.Disks), func(d ovfDisk) bool {
@@ -109,7 +109,7 @@ func (e *ovfEnvelope) describe(d ovfDisk, properties []ovfSetting) (describedDis
 		return describedDisk{}, fmt.Errorf("the disk %.80q contains only the changes to another disk", d.ID)
 	}
 	if d.File == "" {
-		capacity, ok := d.bytes(properties)
+		capacity, ok := d.capacityBytes(properties)
 		if !ok {
 			return describedDisk{}, fmt.Errorf("the empty disk %.80q has no valid capacity", d.ID)
 		}
@@ -121,7 +121,7 @@ func (e *ovfEnvelope) describe(d ovfDisk, properties []ovfSetting) (describedDis
 		return describedDisk{}, fmt.Errorf("it does not name the file of the disk %.80q", d.ID)
 	}
 	disk := describedDisk{file: e.Files[at].Href}
-	if capacity, ok := d.bytes(properties); ok {
+	if capacity, ok := d.capacityBytes(properties); ok {
 		disk.capacity = capacity
 	}
 	size, _ := strconv.ParseInt(e.Files[at].Size, 10, 64) // Size and ChunkSize are optional
@@ -134,11 +134,11 @@ func (e *ovfEnvelope) describe(d ovfDisk, properties []ovfSetting) (describedDis
 
 // byteUnitsPattern matches the units of a capacity, such as "byte * 2^30" or "byte*1024*1024", once spaces are removed.
 // An empty text means bytes.
-var byteUnits = regexp.MustCompile(`^(?:byte(?:\*2\^(\d\d?)|(?:\*1024){1,4})?)?$`)
+var byteUnitsPattern = regexp.MustCompile(`^(?:byte(?:\*2\^(\d\d?)|(?:\*1024){1,4})?)?$`)
 
 // capacityBytes returns the disk's capacity, or false if it is invalid. A capacity of the form ${KEY} stands for the
 // value of that key in properties.
-func (d ovfDisk) bytes(properties []ovfSetting) (int64, bool) {
+func (d ovfDisk) capacityBytes(properties []ovfSetting) (int64, bool) {
 	text := d.Capacity
 	for _, p := range properties {
 		if d.Capacity == "${"+p.Key+"}" {
@@ -146,7 +146,7 @@ func (d ovfDisk) bytes(properties []ovfSetting) (int64, bool) {
 		}
 	}
 	n, err := strconv.ParseInt(text, 10, 64)
-	units := byteUnits.FindStringSubmatch(strings.ReplaceAll(d.Units, " ", ""))
+	units := byteUnitsPattern.FindStringSubmatch(strings.ReplaceAll(d.Units, " ", ""))
 	if err != nil || n <= 0 || units == nil {
 		return 0, false
 	}

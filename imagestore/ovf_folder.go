@@ -30,11 +30,11 @@ func OpenSource(name string) (_ io.ReadCloser, size int64, err error) {
 	}
 
 	f, err := os.Open(name)
-	return f, allocated(stat), err
+	return f, allocatedBytes(stat), err
 }
 
 // allocatedBytes returns the size of a file without its holes.
-func allocated(stat fs.FileInfo) int64 {
+func allocatedBytes(stat fs.FileInfo) int64 {
 	if sys, ok := stat.Sys().(*syscall.Stat_t); ok {
 		return min(stat.Size(), sys.Blocks*512)
 	}
@@ -55,14 +55,14 @@ func openFolder(dir, ovf string) (_ io.ReadCloser, size int64, err error) {
 	}
 	for _, name := range members {
 		if stat, err := root.Stat(name); err == nil { // writeTar reports an unreadable file later
-			size += allocated(stat)
+			size += allocatedBytes(stat)
 		}
 	}
 
 	r, w := io.Pipe()
 	go func() {
 		defer root.Close()
-		w.CloseWithError(pack(w, root, members))
+		w.CloseWithError(writeTar(w, root, members))
 	}()
 	return r, size, nil
 }
@@ -88,7 +88,7 @@ func folderMembers(root *os.Root, ovf string) ([]string, error) {
 	defer text.Close()
 	d, err := parseDescriptor(text)
 	if err != nil {
-		return nil, unusableDescriptor(err)
+		return nil, refuseDescriptor(err)
 	}
 
 	members := []string{ovf}
@@ -129,7 +129,7 @@ func isFile(root *os.Root, name string) bool {
 
 // writeTar writes the members as a tar file. Its bytes depend only on their names and contents, so a repeated import
 // has the same digest.
-func pack(w io.Writer, root *os.Root, members []string) error {
+func writeTar(w io.Writer, root *os.Root, members []string) error {
 	out := tar.NewWriter(w)
 	for _, name := range members {
 		f, err := root.Open(name)

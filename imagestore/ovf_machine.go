@@ -46,7 +46,7 @@ func DescribeMachine(name string) (*machine.Machine, error) {
 		}
 		d, err := parseDescriptor(archive)
 		if err != nil {
-			return nil, unusableDescriptor(err)
+			return nil, refuseDescriptor(err)
 		}
 		return d.machine(), nil
 	}
@@ -88,7 +88,7 @@ func (s *ovfSystem) bus(d describedDisk) string {
 	switch kind := strings.ToLower(s.item(d.controller).ResourceSubType); {
 	case strings.Contains(kind, "virtio") && strings.Contains(kind, "scsi"):
 		return machine.BusSCSI
-	case strings.Contains(kind, "virtio") || s.Info == exportedByMica:
+	case strings.Contains(kind, "virtio") || s.Info == micaExportInfo:
 		return machine.BusVirtio
 	case strings.Contains(kind, "ahci"):
 		return machine.BusSATA
@@ -106,7 +106,7 @@ func (i ovfItem) addTo(m *machine.Machine) {
 	case "4": // memory
 		words := map[string]string{"": "byte*2^20", "megabytes": "byte*2^20", "mb": "byte*2^20", "gigabytes": "byte*2^30"}
 		units := strings.ToLower(strings.TrimSpace(i.AllocationUnits))
-		if size, ok := (ovfDisk{Capacity: quantity, Units: cmp.Or(words[units], units)}).bytes(nil); ok {
+		if size, ok := (ovfDisk{Capacity: quantity, Units: cmp.Or(words[units], units)}).capacityBytes(nil); ok {
 			m.MemoryMiB = int(size >> 20)
 		} else {
 			m.Lose("The memory size %q is not understood. Choose a size with --type.", quantity+" "+units)

@@ -12,7 +12,7 @@ import (
 // decodeOVF reads an OVF descriptor (a VM's settings in XML) of any version into the structs for version 1. It is safe
 // for untrusted input, because encoding/xml neither expands custom entities nor opens other files.
 func decodeOVF(r io.Reader, into *ovfEnvelope) error {
-	file, err := io.ReadAll(io.LimitReader(r, maxDescriptor))
+	file, err := io.ReadAll(io.LimitReader(r, maxDescriptorBytes))
 	if err != nil {
 		return err
 	}

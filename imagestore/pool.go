@@ -29,7 +29,7 @@ const (
 )
 
 // poolNamePattern matches the valid names of pools.
-var poolName = regexp.MustCompile(`^[a-z0-9][a-z0-9-]{0,19}$`)
+var poolNamePattern = regexp.MustCompile(`^[a-z0-9][a-z0-9-]{0,19}$`)
 
 var (
 	// ErrPoolOffline says that a pool's directory cannot be reached.
@@ -56,7 +56,7 @@ func (s *Store) poolDir(name string) (string, error) {
 		return link, nil
 	}
 	dir, err := os.Readlink(link)
-	if errors.Is(err, fs.ErrNotExist) || !poolName.MatchString(name) {
+	if errors.Is(err, fs.ErrNotExist) || !poolNamePattern.MatchString(name) {
 		return "", fmt.Errorf("the pool %s %w", name, errNoPool)
 	} else if err != nil {
 		return "", err
@@ -78,7 +78,7 @@ func (s *Store) Pools() (all []Pool, err error) {
 	}
 
 	for _, e := range entries {
-		if e.Type() != fs.ModeSymlink || !poolName.MatchString(e.Name()) {
+		if e.Type() != fs.ModeSymlink || !poolNamePattern.MatchString(e.Name()) {
 			continue
 		}
 		types, err := os.ReadFile(filepath.Join(s.poolsDir(), e.Name()+typesExtension))
@@ -105,7 +105,7 @@ func (s *Store) AddPool(name, path string, types []string) error {
 		return err
 	case s.tempNamePrefix != tempPrefix || s.HasCeph():
 		return errors.New("a host with shared storage cannot have pools, because other hosts could not reach their volumes")
-	case !poolName.MatchString(name) || name == DefaultPool:
+	case !poolNamePattern.MatchString(name) || name == DefaultPool:
 		return fmt.Errorf("a pool's name must have 1 to 20 lowercase letters, digits and hyphens, and must not be %q", DefaultPool)
 	case slices.ContainsFunc(all, func(p Pool) bool { return p.Name == name }):
 		return fmt.Errorf("the pool %s already exists; change it with `mica storage set`", name)
@@ -172,7 +172,7 @@ func (s *Store) linkDisks(name, dir string) error {
 	for _, id := range disks {
 		unlock := s.lockVolume(id)
 		if _, missing := s.readVolume(id); errors.Is(missing, ErrNotFound) && !errors.Is(missing, ErrPoolOffline) {
-			err = errors.Join(err, s.setLink(s.volumeFile(id, extension), linkTo(name, id)))
+			err = errors.Join(err, s.setLink(s.volumeFile(id, extension), poolLinkTarget(name, id)))
 		}
 		unlock()
 	}

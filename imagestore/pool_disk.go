@@ -18,7 +18,7 @@ import (
 const linkPrefix = "../pools/"
 
 // poolLinkTarget returns the target for a symbolic link to volume id's disk in a pool.
-func linkTo(pool, id string) string { return linkPrefix + pool + "/" + id + extension }
+func poolLinkTarget(pool, id string) string { return linkPrefix + pool + "/" + id + extension }
 
 // linkedPool returns the pool into which a link points. It returns "" if the file is not such a link or does not exist.
 func linkedPool(link string) string {
@@ -47,7 +47,7 @@ func (s *Store) resolveDisk(id, link string) (string, error) {
 }
 
 // SetPoolChooser sets the function that chooses the pool for a new disk. Call it before the store is used.
-func (s *Store) ChoosePools(choose func(volume string) (pool string, err error)) {
+func (s *Store) SetPoolChooser(choose func(volume string) (pool string, err error)) {
 	s.choosePool = choose
 }
 
@@ -71,14 +71,14 @@ func (s *Store) createDisk(id string) (*newDisk, error) {
 		return nil, err
 	}
 	if pool == DefaultPool {
-		return s.beginDisk(&newDisk{id: id, dir: s.ownVolumeDir()})
+		return s.createTempDisk(&newDisk{id: id, dir: s.localVolumeDir()})
 	}
-	return s.createIn(pool, id, entry)
+	return s.createDiskInPool(pool, id, entry)
 }
 
 // createDiskInPool creates the temporary file for a volume's new disk in a pool. link is the path of the symbolic link
 // that will point to the finished disk.
-func (s *Store) createIn(pool, id, link string) (*newDisk, error) {
+func (s *Store) createDiskInPool(pool, id, link string) (*newDisk, error) {
 	dir, err := s.poolDir(pool)
 	if err == nil && pool == DefaultPool {
 		err = makeDurableDir(dir)
@@ -86,11 +86,11 @@ func (s *Store) createIn(pool, id, link string) (*newDisk, error) {
 	if err != nil {
 		return nil, err
 	}
-	return s.beginDisk(&newDisk{id: id, pool: pool, dir: dir, link: link})
+	return s.createTempDisk(&newDisk{id: id, pool: pool, dir: dir, link: link})
 }
 
 // createTempDisk creates d's temporary file in d.dir, and returns d.
-func (s *Store) beginDisk(d *newDisk) (_ *newDisk, err error) {
+func (s *Store) createTempDisk(d *newDisk) (_ *newDisk, err error) {
 	crashpoint("create")
 	d.s = s
 	if d.File, err = os.CreateTemp(d.dir, s.tempNamePrefix); err != nil {
@@ -125,7 +125,7 @@ func (d *newDisk) commit() error {
 		return err
 	}
 	// Create the link first, so that a crash never leaves a disk without a link.
-	if err := d.s.setLink(d.link, linkTo(d.pool, d.id)); err != nil {
+	if err := d.s.setLink(d.link, poolLinkTarget(d.pool, d.id)); err != nil {
 		return err
 	}
 	return commitNew(d.File, path, 0o600)

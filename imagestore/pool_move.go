@@ -69,7 +69,7 @@ func (s *Store) prepareMove(id, pool string) (have VolumeInfo, d *newDisk, err e
 	if err := s.deleteMoveLeftovers(id); err != nil {
 		return have, nil, err
 	}
-	if d, err = s.createIn(pool, id, s.volumeFile(id, nextExtension)); err != nil {
+	if d, err = s.createDiskInPool(pool, id, s.volumeFile(id, nextExtension)); err != nil {
 		return have, nil, err
 	}
 
@@ -108,7 +108,7 @@ func (s *Store) FinishMove(id string) error {
 func (s *Store) finishMove(id string) error {
 	entry, old := s.volumeFile(id, extension), s.volumeFile(id, oldExtension)
 	if pool := linkedPool(entry); pool != "" {
-		if err := s.setLink(old, linkTo(pool, id)); err != nil {
+		if err := s.setLink(old, poolLinkTarget(pool, id)); err != nil {
 			return err
 		}
 	}

@@ -17,7 +17,7 @@ func goOn(int) error { return nil }
 func withPool(t *testing.T) (s *Store, mount string, image Info) {
 	s, mount = open(t), t.TempDir()
 	require.NoError(t, s.AddPool("bulk", mount, []string{"st1"}))
-	s.ChoosePools(func(string) (string, error) { return "bulk", nil })
+	s.SetPoolChooser(func(string) (string, error) { return "bulk", nil })
 	image = imported(t, s)
 	path, err := s.CreateRoot(t.Context(), vol1, image.Digest, 1)
 	require.NoError(t, err)
@@ -58,7 +58,7 @@ func TestAnUnmountedPoolIsNotEmpty(t *testing.T) {
 	require.NoError(t, err)
 	away := unmount(t, mount)
 
-	s.ChoosePools(func(string) (string, error) { return DefaultPool, nil })
+	s.SetPoolChooser(func(string) (string, error) { return DefaultPool, nil })
 	_, read := s.Volume(vol1)
 	_, created := s.CreateRoot(t.Context(), vol1, image.Digest, 1)
 	_, emptied := s.DeleteEmpty(vol1)
@@ -74,7 +74,7 @@ func TestAnUnmountedPoolIsNotEmpty(t *testing.T) {
 
 	require.NoError(t, s.RelocatePool("bulk", away+"/"))
 	hasItsData(t, s)
-	_, _, err = s.Variables(vol1)
+	_, _, err = s.VariablesFile(vol1)
 	require.NoError(t, err)
 	wantError(t, s.RemovePool("bulk", true), "is not lost")
 	require.NoError(t, errors.Join(s.DeleteVolume(vol1), s.RemovePool("bulk", false)))

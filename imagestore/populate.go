@@ -39,7 +39,7 @@ const sourceExtension = ".source"
 
 // RecordSource records a volume's source URL in a file until SyncAndForgetSource. Call it before QEMU starts copying from
 // the source.
-func (s *Store) KeepSource(id string) error {
+func (s *Store) RecordSource(id string) error {
 	defer s.lockVolume(id)()
 	have, err := s.readVolume(id)
 	if err != nil || have.Source == "" {
@@ -122,7 +122,7 @@ func (s *Store) complete(ctx context.Context, id, passphrase string) error {
 		return err
 	}
 
-	if err = errors.Join(s.KeepSource(id), s.reattachSource(ctx, id, passphrase)); err == nil {
+	if err = errors.Join(s.RecordSource(id), s.reattachSource(ctx, id, passphrase)); err == nil {
 		err = s.tools.Flatten(ctx, File{have.Path, passphrase})
 	}
 	if err != nil {

@@ -9,7 +9,7 @@ import (
 	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
-// Rename changes a volume's ID. It keeps the disk, UEFI variables and TPM state, and deletes the volume's other files,
+// Rename changes a volume's ID. It keeps the disk, UEFI variables and TPMPath state, and deletes the volume's other files,
 // such as saved memory. It can be repeated after a crash. No guest may be using either ID, and nothing else may use the
 // old ID until Rename has succeeded.
 func (s *Store) Rename(from, to string) error {
@@ -18,7 +18,7 @@ func (s *Store) Rename(from, to string) error {
 	}
 	_, err := s.readVolume(to)
 	if errors.Is(err, ErrNotFound) && !errors.Is(err, ErrPoolOffline) {
-		err = s.renameDisk(from, to)
+		err = s.renameDiskAndFirmware(from, to)
 	}
 	if err != nil {
 		return err
@@ -26,9 +26,9 @@ func (s *Store) Rename(from, to string) error {
 	return s.DeleteVolume(from)
 }
 
-// renameDiskAndFirmware renames a volume's UEFI variables, TPM state and disk. The disk comes last, because Rename
+// renameDiskAndFirmware renames a volume's UEFI variables, TPMPath state and disk. The disk comes last, because Rename
 // skips this step once a disk has the new ID.
-func (s *Store) renameDisk(from, to string) error {
+func (s *Store) renameDiskAndFirmware(from, to string) error {
 	defer s.lockVolume(from)()
 	have, err := s.readVolume(from)
 	if err != nil {
@@ -43,7 +43,7 @@ func (s *Store) renameDisk(from, to string) error {
 	}
 
 	if pool := linkedPool(s.volumeFile(from, extension)); pool != "" {
-		err = s.setLink(s.volumeFile(to, extension), linkTo(pool, to))
+		err = s.setLink(s.volumeFile(to, extension), poolLinkTarget(pool, to))
 	} else {
 		err = atomicfile.SyncDir(s.volumeDir())
 	}

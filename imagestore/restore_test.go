@@ -17,7 +17,7 @@ func TestASurvivingVolumeIsSetAsideWithItsFiles(t *testing.T) {
 		t.Fatal(err)
 	}
 	require.NoError(t, s.RestoreFirmware(volume, map[string][]byte{FileVariables: []byte("variables"), FileTPM: []byte("tpm"), "../other": nil}))
-	if _, size, err := s.Variables(volume); err != nil || size != int64(len("variables")) {
+	if _, size, err := s.VariablesFile(volume); err != nil || size != int64(len("variables")) {
 		t.Fatalf("the variables have %d bytes, %v", size, err)
 	}
 	for _, want := range []bool{true, false} {
@@ -28,7 +28,7 @@ func TestASurvivingVolumeIsSetAsideWithItsFiles(t *testing.T) {
 	if all, err := s.Volumes(); err != nil || len(all) > 0 {
 		t.Errorf("the store still lists %v, %v", all, err)
 	}
-	if _, _, err := s.Variables(volume); !errors.Is(err, ErrNotFound) {
+	if _, _, err := s.VariablesFile(volume); !errors.Is(err, ErrNotFound) {
 		t.Errorf("the variables: %v", err)
 	}
 	kept, _ := filepath.Glob(filepath.Join(s.volumeDir(), volume+".*.before-restore-20260301T120000Z"))

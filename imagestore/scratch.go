@@ -14,7 +14,7 @@ import (
 func (s *Store) Scratch(volume string) string {
 	disk, _ := s.resolveDisk(volume, s.volumeFile(volume, extension)) // if this fails, the backup cannot read the volume either
 	if s.sharedDir() != "" {
-		disk = filepath.Join(s.ownVolumeDir(), volume)
+		disk = filepath.Join(s.localVolumeDir(), volume)
 	}
 	return filepath.Join(filepath.Dir(disk), s.tempNamePrefix+"backup-"+volume+extension)
 }

@@ -16,7 +16,7 @@ func TestLargeVariablesAreSparse(t *testing.T) {
 	copy(flash[100:], "variables")
 	copy(flash[9<<20-3:], "across two blocks")
 	require.NoError(t, s.RestoreFirmware(volume, map[string][]byte{FileVariables: flash}))
-	path, _, err := s.Variables(volume)
+	path, _, err := s.VariablesFile(volume)
 	require.NoError(t, err)
 	if got, err := os.ReadFile(path); err != nil || !bytes.Equal(got, flash) {
 		t.Errorf("read back %d bytes that differ: %v", len(got), err)

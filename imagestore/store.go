@@ -95,9 +95,9 @@ func (s *Store) Close() error { return s.lock.Close() }
 // Dir returns the store's directory.
 func (s *Store) Dir() string { return s.dir }
 
-func (s *Store) imageDir() string     { return filepath.Join(s.dir, "images") }
-func (s *Store) ownVolumeDir() string { return filepath.Join(s.dir, "volumes") }
-func (s *Store) volumeDir() string    { return cmp.Or(s.sharedDir(), s.ownVolumeDir()) }
+func (s *Store) imageDir() string       { return filepath.Join(s.dir, "images") }
+func (s *Store) localVolumeDir() string { return filepath.Join(s.dir, "volumes") }
+func (s *Store) volumeDir() string      { return cmp.Or(s.sharedDir(), s.localVolumeDir()) }
 
 // makeDir creates a directory with at least the given permissions, regardless of the umask. An existing directory gains
 // the permissions that it lacks.

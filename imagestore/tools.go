@@ -70,7 +70,7 @@ func (q qemuTools) Fill(ctx context.Context, f File, url string, sizeGiB int) er
 	}
 
 	// -W allows out-of-order writes, and -m sets how many are in flight.
-	if err := q.run(ctx, f, "convert", "-W", "-m", "16", "-t", fillCache(f.Path), "-f", "raw", "-O", "qcow2", url, f.Path); err != nil {
+	if err := q.run(ctx, f, "convert", "-W", "-m", "16", "-t", fillCacheMode(f.Path), "-f", "raw", "-O", "qcow2", url, f.Path); err != nil {
 		return err
 	}
 	return q.run(ctx, f, "resize", "-q", "-f", "qcow2", f.Path, fmt.Sprintf("%dG", sizeGiB))
@@ -79,7 +79,7 @@ func (q qemuTools) Fill(ctx context.Context, f File, url string, sizeGiB int) er
 // fillCacheMode returns the cache mode with which qemu-img fills a file. It prefers "none" (O_DIRECT): direct writes use
 // less processor time, do not evict guests' data from the page cache, and do not pile up for the final fsync. If the
 // file system refuses O_DIRECT, it returns "unsafe", which never flushes; the store syncs the file afterwards.
-func fillCache(path string) string {
+func fillCacheMode(path string) string {
 	f, err := os.OpenFile(path, os.O_RDONLY|syscall.O_DIRECT, 0)
 	if err != nil {
 		return "unsafe"

@@ -36,8 +36,8 @@ const (
 	maxMembers = 1000 // files in an archive; an archive with more is a file system tree rather than a disk
 	// maxWindow is the bytes of history that an xz or zstd decoder may keep; xz -9 needs 64 MiB, zstd --ultra -22 needs
 	// 128 MiB.
-	maxWindow  = 256 << 20
-	unpackTime = time.Hour
+	maxWindow     = 256 << 20
+	unpackTimeout = time.Hour
 )
 
 // An unpacker extracts the disks from an archive or a compressed file. One kind of archive is an OVA, a tar file with
@@ -64,8 +64,8 @@ func (s *Store) unpack(ctx context.Context, f *tempFile, opt Options) (*unpacked
 		return nil, err
 	}
 
-	ctx, cancel := context.WithTimeoutCause(ctx, unpackTime,
-		refuse("time", "unpacking took more than %v: unpack it first, and import the disk", unpackTime))
+	ctx, cancel := context.WithTimeoutCause(ctx, unpackTimeout,
+		refuse("time", "unpacking took more than %v: unpack it first, and import the disk", unpackTimeout))
 	defer cancel()
 
 	u := &unpacker{s: s, ctx: ctx, opt: opt, chunks: map[string]map[int]*tempFile{}}
@@ -79,7 +79,7 @@ func (s *Store) unpack(ctx context.Context, f *tempFile, opt Options) (*unpacked
 	}()
 
 	if detectPacking(start) == packedZip { // zip needs random access, because its directory is at the end
-		err = u.zip(f, f.size)
+		err = u.unpackZip(f, f.size)
 	} else {
 		err = u.unpackStream(io.NewSectionReader(f, 0, f.size), "", 0)
 	}
@@ -126,7 +126,7 @@ func (u *unpacker) unpackStream(r io.Reader, name string, layer int) error {
 	case packed == packedTar && u.joining:
 		return refuse("packed", "the chunks of %.80q contain another archive: join them with cat, and import the result", name)
 	case packed == packedTar:
-		return u.tar(tar.NewReader(in), layer)
+		return u.unpackTar(tar.NewReader(in), layer)
 	case packed == packedZip:
 		return refuse("packed", "a zip file inside another archive or compressed file is not supported: unpack the outer file first")
 	}
@@ -160,7 +160,7 @@ func decompress(packed string, in io.Reader) (out io.Reader, done func(), err er
 }
 
 // unpackTar processes each file of a tar archive. layer is the number of layers around the archive.
-func (u *unpacker) tar(r *tar.Reader, layer int) error {
+func (u *unpacker) unpackTar(r *tar.Reader, layer int) error {
 	for {
 		h, err := r.Next()
 		switch {
@@ -177,7 +177,7 @@ func (u *unpacker) tar(r *tar.Reader, layer int) error {
 	}
 }
 
-func (u *unpacker) zip(f io.ReaderAt, size int64) error {
+func (u *unpacker) unpackZip(f io.ReaderAt, size int64) error {
 	r, err := zip.NewReader(f, size)
 	if err != nil && !errors.Is(err, zip.ErrInsecurePath) { // no member's name is ever used as a path
 		return u.explainError(err, "")
@@ -235,7 +235,7 @@ func (u *unpacker) handleContent(in io.Reader, start []byte, name string) error 
 			return nil
 		}
 	}
-	return u.add(in, name)
+	return u.addDisk(in, name)
 }
 
 // isDisk reports whether the first bytes of a file look like a disk in any format.

@@ -7,10 +7,10 @@ import (
 
 // Constants of VirtualBox's VDI 1.1 format, from QEMU's block/vdi.c. All numbers in the file are little-endian.
 const (
-	vdiVersion = 1<<16 | 1 // 1.1: the major version is in the upper 16 bits
-	vdiDynamic = 1         // image type: blocks are allocated on first write
-	vdiStatic  = 2         // image type: all blocks are preallocated
-	vdiBlock   = 1 << 20   // bytes
+	vdiVersion   = 1<<16 | 1 // 1.1: the major version is in the upper 16 bits
+	vdiDynamic   = 1         // image type: blocks are allocated on first write
+	vdiStatic    = 2         // image type: all blocks are preallocated
+	vdiBlockSize = 1 << 20   // bytes
 )
 
 // checkVDI validates the header of a VDI file, and returns the size of the disk that a guest sees.
@@ -33,10 +33,10 @@ func checkVDI(f io.ReaderAt, size int64) (uint64, error) {
 		return 0, refuse("backing file", "VDI type %d is not a standalone disk; clone it with VBoxManage clonemedium on the source machine", kind)
 	case le.Uint32(b[360:]) != sector:
 		return 0, refuse("sector size", "the VDI has sectors of %d bytes, expected 512", le.Uint32(b[360:]))
-	case block != vdiBlock:
+	case block != vdiBlockSize:
 		return 0, refuse("cluster size", "the VDI has blocks of %d bytes, expected 1 MiB", block)
-	case count < blockCount(virtual, vdiBlock):
-		return 0, refuse("tables", "the VDI's block table has %d entries, but its size requires %d", count, blockCount(virtual, vdiBlock))
+	case count < blockCount(virtual, vdiBlockSize):
+		return 0, refuse("tables", "the VDI's block table has %d entries, but its size requires %d", count, blockCount(virtual, vdiBlockSize))
 	}
 
 	if err := checkInFile("VDI's table of blocks", table, count*4, size); err != nil {

@@ -13,14 +13,14 @@ const (
 	vhdFixed        = 2          // disk type: all data is preallocated
 	vhdDynamic      = 3          // disk type: blocks are allocated on first write
 	vhdDifferencing = 4          // disk type: only the changes from a parent disk
-	vhdFooter       = 512        // bytes
-	vhdHeader       = 1024       // bytes in a dynamic disk's header
+	vhdFooterSize   = 512        // bytes
+	vhdHeaderSize   = 1024       // bytes in a dynamic disk's header
 )
 
 // checkVHD validates a VHD file, and returns the virtual size. A fixed VHD is a raw disk with a footer, and a dynamic
 // VHD allocates blocks on demand.
 func checkVHD(f io.ReaderAt, size int64) (uint64, error) {
-	b, err := readHeader(f, 0, vhdFooter, FormatVHD)
+	b, err := readHeader(f, 0, vhdFooterSize, FormatVHD)
 	if err != nil {
 		return 0, err
 	}
@@ -28,7 +28,7 @@ func checkVHD(f io.ReaderAt, size int64) (uint64, error) {
 	be := binary.BigEndian
 	dynamic := string(b[:8]) == vhdMagic // a dynamic VHD begins with a copy of its footer
 	if !dynamic {
-		if b, err = readHeader(f, uint64(size-vhdFooter), vhdFooter, FormatVHD); err != nil {
+		if b, err = readHeader(f, uint64(size-vhdFooterSize), vhdFooterSize, FormatVHD); err != nil {
 			return 0, err
 		}
 		if string(b[:8]) != vhdMagic {
@@ -49,7 +49,7 @@ func checkVHD(f io.ReaderAt, size int64) (uint64, error) {
 	}
 
 	if !dynamic {
-		return virtual, checkInFile("VHD's disk", 0, virtual, size-vhdFooter)
+		return virtual, checkInFile("VHD's disk", 0, virtual, size-vhdFooterSize)
 	}
 	return virtual, checkDynamicVHD(f, size, virtual, be.Uint64(b[16:]))
 }
@@ -57,7 +57,7 @@ func checkVHD(f io.ReaderAt, size int64) (uint64, error) {
 // checkDynamicVHD validates a dynamic VHD's header, which is at the offset at. size is the file's size, and virtual the
 // disk's.
 func checkDynamicVHD(f io.ReaderAt, size int64, virtual, at uint64) error {
-	b, err := readHeader(f, at, vhdHeader, FormatVHD)
+	b, err := readHeader(f, at, vhdHeaderSize, FormatVHD)
 	if err != nil {
 		return err
 	}
@@ -71,7 +71,7 @@ func checkDynamicVHD(f io.ReaderAt, size int64, virtual, at uint64) error {
 		return refuse("corrupt", "the checksum of the VHD's dynamic disk header is wrong: download or copy it again")
 	case anyNonzero(b[40:56]) || anyNonzero(b[64:64+512]) || anyNonzero(b[576:576+8*24]):
 		return refuseDifferencing(FormatVHD) // the parent's ID, name or locators are set
-	case !powerOfTwo(block) || block < sector || block > 256<<20:
+	case !isPowerOfTwo(block) || block < sector || block > 256<<20:
 		return refuse("cluster size", "the VHD has an unsupported block size of %d bytes", block)
 	case entries < blockCount(virtual, block):
 		return refuse("tables", "the VHD's block table has %d entries, but its size requires %d", entries, blockCount(virtual, block))

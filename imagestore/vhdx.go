@@ -10,21 +10,21 @@ import (
 // metadata region has a second table, which lists items such as the disk's size. Regions and items are identified by
 // GUIDs. All numbers in the file are little-endian.
 const (
-	vhdxRegions      = 192 << 10                              // a copy of the table follows 64 KiB later
-	vhdxTable        = 64 << 10                               // bytes in either kind of table
-	vhdxMaxEntries   = 2047                                   // in either kind of table
-	vhdxHasParent    = 1 << 1                                 // flag: the file has only the changes from a parent disk
-	vhdxMetadata     = "8b7ca206-4790-4b9a-b8fe-575f050f886e" // region: the metadata items
-	vhdxBlocks       = "2dc27766-f623-4200-9d64-115e9bfd4a08" // region: where each block is in the file
-	vhdxParameters   = "caa16737-fa36-4d43-b3b6-33f0aa44e76b" // item: the block size and flags
-	vhdxVirtualSize  = "2fa54224-cd1b-4876-b211-5dbed83bf4b8" // item: the disk's size
-	vhdxSectorSize   = "8141bf1d-a96f-4709-ba47-f233a8faab5f" // item: the logical sector size
-	vhdxParent       = "a8d35f2d-b30b-454d-abf7-d3d84834ab0c" // item: where the parent disk is
-	vhdxMaxBlock     = 256 << 20                              // the largest block size, in bytes
-	vhdxRegionMagic  = "regi"                                 // begins the region table
-	vhdxMetaMagic    = "metadata"                             // begins the metadata table
-	vhdxEntry        = 32                                     // bytes in an entry of either table
-	vhdxRegionHeader = 16                                     // bytes before the region table's first entry
+	vhdxRegionTableOffset = 192 << 10                              // a copy of the table follows 64 KiB later
+	vhdxTableSize         = 64 << 10                               // bytes in either kind of table
+	vhdxMaxEntries        = 2047                                   // in either kind of table
+	vhdxHasParent         = 1 << 1                                 // flag: the file has only the changes from a parent disk
+	vhdxMetadataGUID      = "8b7ca206-4790-4b9a-b8fe-575f050f886e" // region: the metadata items
+	vhdxBlockTableGUID    = "2dc27766-f623-4200-9d64-115e9bfd4a08" // region: where each block is in the file
+	vhdxParametersGUID    = "caa16737-fa36-4d43-b3b6-33f0aa44e76b" // item: the block size and flags
+	vhdxVirtualSizeGUID   = "2fa54224-cd1b-4876-b211-5dbed83bf4b8" // item: the disk's size
+	vhdxSectorSizeGUID    = "8141bf1d-a96f-4709-ba47-f233a8faab5f" // item: the logical sector size
+	vhdxParentGUID        = "a8d35f2d-b30b-454d-abf7-d3d84834ab0c" // item: where the parent disk is
+	vhdxMaxBlock          = 256 << 20                              // the largest block size, in bytes
+	vhdxRegionMagic       = "regi"                                 // begins the region table
+	vhdxMetaMagic         = "metadata"                             // begins the metadata table
+	vhdxEntrySize         = 32                                     // bytes in an entry of either table
+	vhdxRegionHeaderSize  = 16                                     // bytes before the region table's first entry
 )
 
 // vhdxItem is the position of a region or a metadata item, in bytes.
@@ -33,16 +33,16 @@ type vhdxItem struct{ offset, length uint64 }
 // checkVHDX validates a VHDX file, and returns the virtual size. The file has two copies of its region table. They must
 // agree, so that QEMU uses the regions that were checked whichever copy it reads.
 func checkVHDX(f io.ReaderAt, size int64) (uint64, error) {
-	regions, err := vhdxRegionTable(f, size, vhdxRegions)
+	regions, err := vhdxRegionTable(f, size, vhdxRegionTableOffset)
 	if err != nil {
 		return 0, err
 	}
-	copied, err := vhdxRegionTable(f, size, vhdxRegions+vhdxTable)
+	copied, err := vhdxRegionTable(f, size, vhdxRegionTableOffset+vhdxTableSize)
 	if err != nil {
 		return 0, err
 	}
-	meta, table := regions[vhdxMetadata], regions[vhdxBlocks]
-	if meta != copied[vhdxMetadata] || table != copied[vhdxBlocks] || meta.length == 0 || table.length == 0 {
+	meta, table := regions[vhdxMetadataGUID], regions[vhdxBlockTableGUID]
+	if meta != copied[vhdxMetadataGUID] || table != copied[vhdxBlockTableGUID] || meta.length == 0 || table.length == 0 {
 		return 0, refuse("corrupt", "the region tables of this VHDX are incomplete or inconsistent: download or copy it again")
 	}
 
@@ -50,7 +50,7 @@ func checkVHDX(f io.ReaderAt, size int64) (uint64, error) {
 	if err != nil {
 		return 0, err
 	}
-	if _, has := items[vhdxParent]; has {
+	if _, has := items[vhdxParentGUID]; has {
 		return 0, refuseDifferencing(FormatVHDX)
 	}
 
@@ -60,15 +60,15 @@ func checkVHDX(f io.ReaderAt, size int64) (uint64, error) {
 		}
 		return readHeader(f, meta.offset+items[id].offset, length, FormatVHDX)
 	}
-	parameters, err := read(vhdxParameters, 8)
+	parameters, err := read(vhdxParametersGUID, 8)
 	if err != nil {
 		return 0, err
 	}
-	virtual, err := read(vhdxVirtualSize, 8)
+	virtual, err := read(vhdxVirtualSizeGUID, 8)
 	if err != nil {
 		return 0, err
 	}
-	sectors, err := read(vhdxSectorSize, 4)
+	sectors, err := read(vhdxSectorSizeGUID, 4)
 	if err != nil {
 		return 0, err
 	}
@@ -78,7 +78,7 @@ func checkVHDX(f io.ReaderAt, size int64) (uint64, error) {
 	switch {
 	case le.Uint32(parameters[4:])&vhdxHasParent != 0:
 		return 0, refuseDifferencing(FormatVHDX)
-	case !powerOfTwo(block) || block < 1<<20 || block > vhdxMaxBlock:
+	case !isPowerOfTwo(block) || block < 1<<20 || block > vhdxMaxBlock:
 		return 0, refuse("cluster size", "the VHDX has blocks of %d bytes, expected 1 to 256 MiB", block)
 	case le.Uint32(sectors) != sector:
 		return 0, refuse("sector size",
@@ -89,7 +89,7 @@ func checkVHDX(f io.ReaderAt, size int64) (uint64, error) {
 
 // vhdxRegionTable returns the position of each region, by GUID.
 func vhdxRegionTable(f io.ReaderAt, size int64, at uint64) (map[string]vhdxItem, error) {
-	b, err := readHeader(f, at, vhdxTable, FormatVHDX)
+	b, err := readHeader(f, at, vhdxTableSize, FormatVHDX)
 	if err != nil {
 		return nil, err
 	}
@@ -101,9 +101,9 @@ func vhdxRegionTable(f io.ReaderAt, size int64, at uint64) (map[string]vhdxItem,
 
 	out := map[string]vhdxItem{}
 	for i := range int(count) {
-		e := b[vhdxRegionHeader+i*vhdxEntry:]
+		e := b[vhdxRegionHeaderSize+i*vhdxEntrySize:]
 		id, item := guid(e), vhdxItem{le.Uint64(e[16:]), uint64(le.Uint32(e[24:]))}
-		if id != vhdxMetadata && id != vhdxBlocks {
+		if id != vhdxMetadataGUID && id != vhdxBlockTableGUID {
 			return nil, refuse("unknown feature", "the VHDX has an unsupported region (%s)", id)
 		}
 		if err := checkInFile("VHDX's region "+id, item.offset, item.length, size); err != nil {
@@ -116,7 +116,7 @@ func vhdxRegionTable(f io.ReaderAt, size int64, at uint64) (map[string]vhdxItem,
 
 // vhdxItems returns the position of each metadata item within the metadata region, by GUID.
 func vhdxItems(f io.ReaderAt, region vhdxItem) (map[string]vhdxItem, error) {
-	b, err := readHeader(f, region.offset, vhdxTable, FormatVHDX)
+	b, err := readHeader(f, region.offset, vhdxTableSize, FormatVHDX)
 	if err != nil {
 		return nil, err
 	}
@@ -128,7 +128,7 @@ func vhdxItems(f io.ReaderAt, region vhdxItem) (map[string]vhdxItem, error) {
 
 	out := map[string]vhdxItem{}
 	for i := range int(count) {
-		e := b[vhdxEntry+i*vhdxEntry:]
+		e := b[vhdxEntrySize+i*vhdxEntrySize:]
 		item := vhdxItem{uint64(le.Uint32(e[16:])), uint64(le.Uint32(e[20:]))}
 		if item.offset > region.length || item.length > region.length-item.offset {
 			return nil, refuse("corrupt", "the metadata of this VHDX lies outside its region")

@@ -12,12 +12,12 @@ import (
 // in blocks called grains. Grain tables list the grains, and a grain directory lists those tables. A text descriptor in
 // the file names the disk's data files, and its parent if the file has only the changes from another disk.
 const (
-	sector              = 512         // bytes
-	vmdkMagic           = "KDMV"      // begins the header
-	vmdkAtEnd           = ^uint64(0)  // as the grain directory's offset: the real offset is in a second header, at the end
-	vmdkDescriptorBytes = 20 * sector // bytes of the descriptor that QEMU reads
-	maxVMDKText         = 1 << 20
-	maxVMDKTables       = 8 << 20 // entries of a grain directory; 16 TiB in grains of 64 KiB take 2^19
+	sector                 = 512         // bytes
+	vmdkMagic              = "KDMV"      // begins the header
+	vmdkAtEnd              = ^uint64(0)  // as the grain directory's offset: the real offset is in a second header, at the end
+	vmdkDescriptorBytes    = 20 * sector // bytes of the descriptor that QEMU reads
+	maxVMDKDescriptorBytes = 1 << 20
+	maxVMDKTables          = 8 << 20 // entries of a grain directory; 16 TiB in grains of 64 KiB take 2^19
 )
 
 // vmdkHeader has the fields of a VMDK file's header that are validated.
@@ -88,13 +88,13 @@ func (h vmdkHeader) check(size int64) error {
 		return refuse("version", "vmdk version %d is not supported, expected 1 to 3", h.version)
 	case h.capacity == 0 || h.capacity > 1<<50:
 		return refuse("size", "the vmdk's header has an invalid size (%d sectors)", h.capacity)
-	case !powerOfTwo(h.grain) || h.grain < 8 || h.grain > 4096:
+	case !isPowerOfTwo(h.grain) || h.grain < 8 || h.grain > 4096:
 		return refuse("cluster size", "the vmdk has grains of %d sectors, expected 8 to 4096", h.grain)
 	case h.tableEntries == 0 || h.tableEntries > 512:
 		return refuse("tables", "the vmdk has grain tables of %d entries, expected 512", h.tableEntries)
 	case blockCount(h.capacity, h.grain*uint64(h.tableEntries)) > maxVMDKTables:
 		return refuse("tables", "the vmdk has too many grain tables")
-	case h.descriptorAt > uint64(size)/sector || h.descriptorSize > maxVMDKText/sector:
+	case h.descriptorAt > uint64(size)/sector || h.descriptorSize > maxVMDKDescriptorBytes/sector:
 		return refuse("truncated", "the vmdk's descriptor lies outside the file: download or copy it again")
 	}
 	return nil

@@ -126,7 +126,7 @@ func (s *Store) Volume(id string) (VolumeInfo, error) { return s.readVolume(id) 
 
 // Volumes describes all volumes, in the order of their ids.
 func (s *Store) Volumes() ([]VolumeInfo, error) {
-	found, err := volumesIn(s.ownVolumeDir())
+	found, err := volumesIn(s.localVolumeDir())
 	if err != nil {
 		return nil, err
 	}

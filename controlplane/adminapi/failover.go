@@ -105,7 +105,7 @@ func (a *API) failOver(r *http.Request, tx *store.Tx, out *HostChange) error {
 	if err != nil {
 		return err
 	}
-	out.Loss = append(result.Returned, out.Loss...)
+	out.Loss = append(result.FailedOver, out.Loss...)
 	out.Left = append(result.Left, out.Left...)
 
 	// The owner has asked for each chosen item, so leaving one is a failure.

@@ -64,7 +64,7 @@ func unreleasedGuests(v store.View) (out []FencingWarning) {
 			continue
 		}
 
-		if n := lifecycle.GuardedOn(v, h).Needless; n > 0 {
+		if n := lifecycle.GuardCountsOf(v, h).Needless; n > 0 {
 			out = append(out, FencingWarning{
 				Problem: fmt.Sprintf("%s cannot release running guests from its guardian, so it still turns off %s without automatic recovery "+
 					"when it loses the quorum", h.Name, units.Count(n, "guest")),

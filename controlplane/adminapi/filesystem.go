@@ -39,8 +39,8 @@ func fileSystemViews(r store.Reader, all []*model.FileSystem) []FileSystemView {
 		view := FileSystemView{ID: f.ID, Name: f.Tags["Name"], Account: f.Account, UsedBytes: f.Server.UsedBytes}
 		view.State, view.Problem = lifecycle.FileSystemState(r, f)
 		if v := store.Volumes.Get(r, f.Volume); v != nil {
-			view.SizeGiB, view.Leaving = v.SizeGiB, f.MoveTo != "" || v.From != "" || lifecycle.DrainsTo(r, v) != ""
-			if view.Problem == "" && v.Made && lifecycle.ServesFiles(f, v) && (!f.Server.Serving || f.Server.Host != v.Host) {
+			view.SizeGiB, view.Leaving = v.SizeGiB, f.MoveTo != "" || v.From != "" || lifecycle.DrainDestination(r, v) != ""
+			if view.Problem == "" && v.Made && lifecycle.ShouldServeFiles(f, v) && (!f.Server.Serving || f.Server.Host != v.Host) {
 				view.Problem = "its server has not started yet, so its clients wait"
 			}
 		}

@@ -82,7 +82,7 @@ func hostToDrain(tx *store.Tx, name string) (*model.Host, error) {
 }
 
 func notMaintained(r store.Reader, h *model.Host) error {
-	if lifecycle.Maintained(r, h) {
+	if lifecycle.UnderMaintenance(r, h) {
 		return apierr.WithStatus(http.StatusConflict, "IncorrectState", "%s is being maintained; `mica cluster job cancel` ends that", h.Name)
 	}
 	return nil

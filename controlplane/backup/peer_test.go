@@ -43,7 +43,7 @@ func (c *cloud) peerCommand(ctx context.Context, host string, cmd *agentpb.Comma
 		c.must(err)
 	}
 	if c.failing[host] != "" {
-		own = own.Guarded(func() error { return repo.ErrFull })
+		own = own.WithWriteCheck(func() error { return repo.ErrFull })
 	}
 	return snapshot.Hold(ctx, own, other, in)
 }

@@ -39,7 +39,7 @@ func TestTheStateIsSavedEarlyAfterChanges(t *testing.T) {
 		if !savedAfter(addKey, 5*time.Second) {
 			t.Error("a new key was not saved at once")
 		}
-		keepTPM := func() { c.change(func(tx *store.Tx) error { return lifecycle.KeepTPM(tx, "i-1", []byte("state")) }) }
+		keepTPM := func() { c.change(func(tx *store.Tx) error { return lifecycle.SaveTPM(tx, "i-1", []byte("state")) }) }
 		if !savedAfter(keepTPM, 5*time.Second) {
 			t.Error("the TPM of an instance without a root volume was not saved at once")
 		}

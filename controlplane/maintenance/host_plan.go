@@ -259,7 +259,7 @@ func unavailable(r store.Reader, m Machine) string {
 
 	counts := map[copies.Kind]int{}
 	for _, item := range items {
-		if v := store.Volumes.Get(r, item.Volume); item.Instance == "" && (v == nil || lifecycle.DrainsTo(r, v) == "") {
+		if v := store.Volumes.Get(r, item.Volume); item.Instance == "" && (v == nil || lifecycle.DrainDestination(r, v) == "") {
 			counts[item.Kind]++
 		}
 	}

@@ -241,7 +241,7 @@ func dependent(r store.Reader, h *model.Host) string {
 	}
 	for v := range store.VolumesByHost.All(r, h.ID) {
 		f := lifecycle.FileSystemOf(r, v)
-		if (v.From != "" && v.Fault == "") || (f != nil && v.Host == h.ID && (f.MoveTo != "" || (lifecycle.ServesFiles(f, v) && lifecycle.DrainsTo(r, v) != ""))) {
+		if (v.From != "" && v.Fault == "") || (f != nil && v.Host == h.ID && (f.MoveTo != "" || (lifecycle.ShouldServeFiles(f, v) && lifecycle.DrainDestination(r, v) != ""))) {
 			return cmp.Or(v.FileSystem, v.ID) + " is moving between hosts"
 		}
 	}

@@ -8,7 +8,7 @@ import (
 
 // hostAddresses returns this host's IPv4 addresses, except loopback and link-local ones. It lists them all because any
 // of them may be the source address that another machine sees in this host's requests.
-func (c *Config) addresses() []string {
+func (c *Config) hostAddresses() []string {
 	if c.Kernel == nil {
 		return nil // a simulated host has no addresses of its own
 	}

@@ -152,8 +152,8 @@ func New(cfg Config) (*Agent, error) {
 	if cfg.Resync == 0 {
 		cfg.Resync = 10 * time.Second
 	}
-	if cfg.Disks == nil {
-		cfg.Disks = snapshot.NBD{Log: cfg.Log}
+	if cfg.SnapshotDisks == nil {
+		cfg.SnapshotDisks = snapshot.NBD{Log: cfg.Log}
 	}
 	if cfg.OnServers == nil {
 		cfg.OnServers = func(*agentpb.Servers) {}
@@ -161,9 +161,9 @@ func New(cfg Config) (*Agent, error) {
 	if cfg.Metrics == nil {
 		cfg.Metrics = prometheus.NewRegistry()
 	}
-	if cfg.Images == nil && cfg.Disk == nil {
+	if cfg.Images == nil && cfg.SimDisk == nil {
 		var err error
-		if cfg.Disk, err = simdisk.OpenHost(cfg.DataDir); err != nil {
+		if cfg.SimDisk, err = simdisk.OpenHost(cfg.DataDir); err != nil {
 			return nil, err
 		}
 	}
@@ -172,13 +172,13 @@ func New(cfg Config) (*Agent, error) {
 	if cfg.Images != nil {
 		a.reserve.path = filepath.Join(dir, "reserve")
 		a.poolMoves.all = map[string]poolMove{}
-		cfg.Images.ChoosePools(a.choosePool)
+		cfg.Images.SetPoolChooser(a.choosePool)
 		a.syncStorageBackend()
 	}
 	a.firmwareBuilds = firmware.Host{Root: cfg.FirmwareRoot, Arch: cpuarch.Arch(cfg.Arch)}
 
 	var err error
-	a.assignments, err = assigned.Open(assigned.Options{Path: assigned.File(cfg.DataDir), Keys: cfg.Keys, Runs: a.isRunning, Volatile: cfg.Images == nil, InPlace: cfg.Kernel == nil})
+	a.assignments, err = assigned.Open(assigned.Options{Path: assigned.File(cfg.DataDir), Keys: cfg.Keys, IsRunning: a.isRunning, Volatile: cfg.Images == nil, InPlace: cfg.Kernel == nil})
 	if err != nil {
 		return nil, err
 	}
@@ -208,8 +208,8 @@ func New(cfg Config) (*Agent, error) {
 		Accel: cfg.Accel, VNC: true, HostRun: cfg.HostRun, Uptime: guardian.Now, Log: cfg.Log, Exclusive: cfg.APIOnly,
 		TapName: func(eni string) string { return plan.TapName(cfg.Prefix, eni) },
 	}
-	if cfg.Disk != nil {
-		a.executor.Records = boot.Simulated(cfg.Disk)
+	if cfg.SimDisk != nil {
+		a.executor.Records = boot.SimulatedRecords(cfg.SimDisk)
 	}
 	if cfg.Guardian != "" {
 		if err := cfg.Guardian.Make(); err != nil {
@@ -218,7 +218,7 @@ func New(cfg Config) (*Agent, error) {
 		a.executor.Guardian = guardianAdapter{cfg.Guardian, cfg.DomainName, a.mayMarkRunning}
 	}
 
-	a.executor.Devices, a.executor.Offline, a.offlineStarts.since = cfg.Devices, a.offlinePolicy, time.Now()
+	a.executor.Devices, a.executor.OfflineRestart, a.offlineStarts.agentStartedAt = cfg.Devices, a.offlinePolicy, time.Now()
 	a.executor.Fence = a.fence
 	a.executor.Hint = func(instance string) { a.bootLoop.Hint(instance) }
 
@@ -245,7 +245,7 @@ func New(cfg Config) (*Agent, error) {
 
 	a.statusChecks = a.newStatusChecks()
 	a.loadCredits()
-	a.snapshots, a.transfers, a.restoreSlots = newSnapshots(a), newTransfers(a), make(chan struct{}, restoresAtOnce)
+	a.snapshots, a.transfers, a.restoreSlots = newSnapshots(a), newTransfers(a), make(chan struct{}, maxConcurrentRestores)
 	if a.mover != nil {
 		a.mover.Repository, a.mover.Inbox = a.snapshots.sharedBlobs, a.snapshots.inbox
 	}
@@ -266,7 +266,7 @@ func (a *Agent) networkConfig() hostnet.Config {
 	c := a.cfg
 	return hostnet.Config{
 		Settings: c.Settings, HostID: c.HostID, DataDir: c.DataDir, RunDir: c.RunDir, Prefix: c.Prefix,
-		Set: a.assignments, Kernel: c.Kernel, Disk: cmp.Or(c.Disk, c.Taps), Metrics: c.Metrics, Log: c.Log,
+		Set: a.assignments, Kernel: c.Kernel, Disk: cmp.Or(c.SimDisk, c.SimTaps), Metrics: c.Metrics, Log: c.Log,
 		BootEnded: a.bootEnded, Step: a.steps.record, Servers: serverClient{a}, ReportNATs: a.reports.setNATs, ReportNode: a.reports.setNode,
 		StatusChanged: a.status.hint, Spool: a.logs, CloudNow: a.clock.now,
 		Measured: func(m *agentpb.Measurement) {
@@ -281,8 +281,8 @@ func (a *Agent) networkConfig() hostnet.Config {
 func (a *Agent) Run(ctx context.Context) {
 	var wg sync.WaitGroup
 	defer a.assignments.Close()
-	if a.cfg.Disk != nil {
-		defer a.cfg.Disk.Close()
+	if a.cfg.SimDisk != nil {
+		defer a.cfg.SimDisk.Close()
 	}
 
 	a.fetches.setUp(ctx)

@@ -158,7 +158,7 @@ func (w *world) volumes(t *testing.T) []string {
 func (w *world) start() {
 	w.t.Helper()
 	a, err := New(Config{
-		HostID: "host-0123456789abcdef0", Name: "h", Zone: "z", Region: "r", VCPUs: 4, MemoryMiB: 1024, DataDir: w.dir, RunDir: w.dir, Prefix: "t", Disk: w.disk,
+		HostID: "host-0123456789abcdef0", Name: "h", Zone: "z", Region: "r", VCPUs: 4, MemoryMiB: 1024, DataDir: w.dir, RunDir: w.dir, Prefix: "t", SimDisk: w.disk,
 		HypervisorName: "sim", Hypervisor: w.hyper, Accel: "sim", Log: slog.New(slog.DiscardHandler),
 		Dial: func(string) (*grpc.ClientConn, error) {
 			return grpc.NewClient("unix:"+w.socket, grpc.WithTransportCredentials(insecure.NewCredentials()))

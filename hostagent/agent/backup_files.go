@@ -46,7 +46,7 @@ func (a *Agent) readFiles(ctx context.Context, conn *grpc.ClientConn, in *agentp
 	})
 	a.commands.Go(func() {
 		last := &agentpb.Chunk{End: true}
-		if err := a.guestFiles.Read(request, a.filesHost(ctx), in, chunkWriter{stream}); err != nil {
+		if err := a.guestFiles.Read(request, a.guestFilesConfig(ctx), in, chunkWriter{stream}); err != nil {
 			last.Error = strings.ToValidUTF8(err.Error(), "?")
 		}
 		_ = stream.Send(last) // if this final chunk is lost, the server reports an incomplete response
@@ -55,7 +55,7 @@ func (a *Agent) readFiles(ctx context.Context, conn *grpc.ClientConn, in *agentp
 }
 
 // guestFilesConfig returns the configuration for reading files from the snapshots that this host can access.
-func (a *Agent) filesHost(ctx context.Context) guestfiles.Host {
+func (a *Agent) guestFilesConfig(ctx context.Context) guestfiles.Host {
 	cache := repository.NewCache(filesCacheSize)
 	return guestfiles.Host{
 		Dir: filepath.Join(a.cfg.RunDir, "guestfs"), Emulated: a.cfg.Accel != hypervisor.KVM, Log: a.cfg.Log, Lifetime: ctx,

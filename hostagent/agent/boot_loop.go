@@ -26,7 +26,7 @@ func (a *Agent) instances() iter.Seq[string] {
 		a.status.recordHypervisorCall(err, time.Now())
 		if err != nil {
 			a.cfg.Log.Warn("cannot list the resources on this host", "host_id", a.cfg.HostID, "err", err)
-			a.findProcesses(here)
+			a.recordLiveProcesses(here)
 		}
 
 		for _, id := range here {
@@ -42,7 +42,7 @@ func (a *Agent) instances() iter.Seq[string] {
 
 // recordLiveProcesses tells the executor which of the given instances still have a QEMU process, and so still run. It
 // is used while the hypervisor (libvirt) does not answer.
-func (a *Agent) findProcesses(instances []string) {
+func (a *Agent) recordLiveProcesses(instances []string) {
 	if a.cfg.Processes == nil {
 		return
 	}
@@ -68,8 +68,8 @@ func (a *Agent) reconcile(ctx context.Context, want *agentpb.Boot, id string) (s
 		return a.executor.Reconcile(ctx, want, id)
 	}
 
-	write := a.cfg.Disk.Hold()
-	for again = boot.Again; again == boot.Again && err == nil && ctx.Err() == nil; {
+	write := a.cfg.SimDisk.Hold()
+	for again = boot.AgainNow; again == boot.AgainNow && err == nil && ctx.Err() == nil; {
 		status, again, err = a.executor.Reconcile(ctx, want, id)
 	}
 	return status, again, errors.Join(err, write())
@@ -89,7 +89,7 @@ func (a *Agent) reconcileInstance(ctx context.Context, id string) (time.Duration
 	if err := a.finishSwitch(ctx, id); err != nil && a.assignments.Boot(id).GetWant() != agentpb.Boot_WANT_DESTROYED {
 		return 0, err
 	}
-	if a.snapshots.delaysBoot(a.assignments.Boot(id)) {
+	if a.snapshots.mustWaitForReplica(a.assignments.Boot(id)) {
 		return 200 * time.Millisecond, nil
 	}
 
@@ -138,7 +138,7 @@ func (a *Agent) runSteps(ctx context.Context, id string) (time.Duration, error) 
 			status.PasswordData = a.password(want)
 			status.DiskDeleted = status.Cause == boot.CauseAsked && a.diskDeleted(id)
 			if status.Impaired == "" && status.Phase == boot.PhaseRunning {
-				status.Impaired = cmp.Or(a.stallReason(id), a.unbootable.reason(id, status.Epoch), a.replugChecks.impairment(ctx, a.net, want, status), a.status.lostLAN(want))
+				status.Impaired = cmp.Or(a.stallReason(id), a.unbootable.reason(id, status.Epoch), a.replugChecks.impairment(ctx, a.net, want, status), a.status.lanFailureMessage(want))
 			}
 			status.StatusCheck = a.statusCheck(want, status)
 
@@ -164,14 +164,14 @@ func (a *Agent) runSteps(ctx context.Context, id string) (time.Duration, error) 
 			}
 		}
 
-		if err != nil || again != boot.Again {
+		if err != nil || again != boot.AgainNow {
 			return again, err
 		}
 		if err := ctx.Err(); err != nil {
 			return 0, fmt.Errorf("boot of %s: %w", id, err)
 		}
 		if shouldYield(status) {
-			return boot.Again, nil
+			return boot.AgainNow, nil
 		}
 	}
 }

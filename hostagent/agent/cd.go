@@ -41,7 +41,7 @@ func (a *Agent) copyCD(ctx context.Context, want *agentpb.Volume) error {
 // readingGuest returns the guest through whose QEMU process a snapshot must read a volume: g, or no guest for a CD. A
 // CD is read directly from its file, because it cannot change, and QEMU cannot track changed blocks in a read-only
 // file.
-func (s *snapshots) readerOf(volume string, g snapshot.Guest) snapshot.Guest {
+func (s *snapshots) readingGuest(volume string, g snapshot.Guest) snapshot.Guest {
 	if s.a.assignments.Volume(volume).GetCd() {
 		return snapshot.Guest{}
 	}

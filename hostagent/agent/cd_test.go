@@ -37,7 +37,7 @@ func newStorageHost(t *testing.T, host string, network map[string]chan net.Conn)
 	require.NoError(t, err)
 	a, err := New(Config{
 		HostID: host, DataDir: dir, RunDir: t.TempDir(), Images: store, Hypervisor: guests, Repository: t.TempDir(),
-		Peers: &pipes{host: host, all: network}, Migration: "here:1", Log: slog.New(slog.DiscardHandler),
+		Peers: &pipes{host: host, all: network}, PeerAddress: "here:1", Log: slog.New(slog.DiscardHandler),
 	})
 	require.NoError(t, err)
 	a.fetches.setUp(t.Context())

@@ -17,7 +17,7 @@ import (
 func (a *Agent) inManagedCeph() bool { return a.cfg.Ceph != nil && a.cfg.Ceph.Storage() != "" }
 
 // storageName returns the name of the shared storage that has this host's volumes, or "" if they are on local disks.
-func (a *Agent) storage() string {
+func (a *Agent) storageName() string {
 	if a.inManagedCeph() {
 		return a.cfg.Ceph.Storage()
 	}
@@ -28,7 +28,7 @@ func (a *Agent) storage() string {
 // manages, and otherwise in local files. It leaves shared storage that the operator has configured unchanged.
 func (a *Agent) syncStorageBackend() {
 	if a.inManagedCeph() {
-		pool := imagestore.Ceph{Pool: ceph.Pool, Prefix: a.storage(), User: a.cfg.Ceph.VolumeUser(), Config: cephnode.Config}
+		pool := imagestore.Ceph{Pool: ceph.Pool, Prefix: a.storageName(), User: a.cfg.Ceph.VolumeUser(), Config: cephnode.Config}
 		a.cfg.Images.SwitchToCeph(pool, a.cfg.HostID, cephnode.SharedDir)
 	} else if a.cfg.Ceph != nil && a.cfg.Storage == "" {
 		a.cfg.Images.SwitchToFiles()

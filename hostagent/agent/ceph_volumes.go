@@ -72,7 +72,7 @@ func (a *Agent) usageKey(volume string) string {
 // prepareRecovery saves what another host needs to restart a guest if this host fails: the Ceph clients to cut off, and
 // the state of the guest's virtual TPM.
 func (a *Agent) prepareRecovery(b *agentpb.Boot) {
-	if a.cfg.Images == nil || a.storage() == "" {
+	if a.cfg.Images == nil || a.storageName() == "" {
 		return
 	}
 
@@ -83,7 +83,7 @@ func (a *Agent) prepareRecovery(b *agentpb.Boot) {
 	}
 
 	if tpms, ok := a.cfg.Hypervisor.(hypervisor.TPMSaver); ok && slices.Contains(b.Firmware, firmware.TPM) {
-		path, err := a.cfg.Images.TPM(b.RootVolume)
+		path, err := a.cfg.Images.TPMPath(b.RootVolume)
 		if err == nil {
 			err = tpms.SaveTPM(b.InstanceId, b.Epoch, path)
 		}

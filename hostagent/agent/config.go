@@ -68,12 +68,12 @@ type Config struct {
 
 	// Images stores images and volumes, and Kernel configures the host's network. Both are nil on a simulated host,
 	// which keeps its state on SimDisk instead. If SimDisk is also nil, the agent opens a simulated disk in DataDir.
-	Images *imagestore.Store
-	Kernel *kernel.Kernel
-	Disk   *simdisk.Disk
+	Images  *imagestore.Store
+	Kernel  *kernel.Kernel
+	SimDisk *simdisk.Disk
 	// SimTaps stores the simulated tap devices (the host's ends of guests' network cards) of a host that has Images but
 	// no Kernel.
-	Taps *simdisk.Disk
+	SimTaps *simdisk.Disk
 
 	// Repository is where snapshots are kept: a folder's path, or a bucket's URL.
 	Repository string
@@ -85,11 +85,11 @@ type Config struct {
 	FileServers FileServers
 	// SnapshotDisks reads volumes to make snapshots, and serves snapshots as disks. If it is nil, snapshot.NBD is used,
 	// which does both over the Network Block Device protocol.
-	Disks snapshot.Disks
+	SnapshotDisks snapshot.Disks
 	// FirmwareRoot is the root of the file system that contains the UEFI firmware. Empty means the host's real root.
 	FirmwareRoot string
 	// UseVolumesWhileLoading lets guests use a new volume while its data is still being copied from its snapshot.
-	VolumesAtOnce bool
+	UseVolumesWhileLoading bool
 	// GuestMetrics enables measuring the guests' resource usage and sending it to the servers.
 	GuestMetrics bool
 
@@ -128,8 +128,8 @@ type Config struct {
 	Scratch *imagestore.Store
 	// Peers connects to other hosts' agents, and PeerAddress is the address at which those agents reach this agent. If
 	// Peers is nil, no guest migrates to or from this host.
-	Peers     migrate.Peers
-	Migration string
+	Peers       migrate.Peers
+	PeerAddress string
 	// Diagnose returns the results of the checks of `mica doctor` on this host. It is nil on a simulated host.
 	Diagnose func(context.Context) []doctor.Check
 	// Upkeep runs host maintenance and upgrade tasks. It may be nil.

@@ -73,7 +73,7 @@ func (a *Agent) connectFailed(err error, downtime time.Duration) time.Duration {
 			if !a.removed.Swap(true) {
 				a.cfg.Log.Error(advice, "host_id", a.cfg.HostID, "err", err)
 			}
-			a.serverAnswered()
+			a.wakeOfflineStarts()
 			return removedRetryDelay/2 + rand.N(removedRetryDelay/2)
 		}
 	}
@@ -226,11 +226,11 @@ func (a *Agent) sendHello(ctx context.Context, l *link) (first *agentpb.ToAgent,
 	}
 
 	c := &a.cfg
-	l.storage = a.storage()
+	l.storage = a.storageName()
 	hello := &agentpb.Hello{
 		HostId: c.HostID, Name: c.Name, Zone: c.Zone, Region: c.Region, Arch: c.Arch, Vcpus: int32(c.VCPUs), MemoryMib: c.MemoryMiB,
 		Hypervisor: c.HypervisorName, Accel: string(c.Accel), Version: c.Version, Storage: l.storage, Underlay: c.underlay(), Migration: c.migrationAddress(),
-		TunnelPort: int32(c.TunnelPort), Addresses: c.addresses(),
+		TunnelPort: int32(c.TunnelPort), Addresses: c.hostAddresses(),
 		Parts: true, Disks: boot.MaxDisks, Flat: true, Alone: c.APIOnly, Transfers: true, History: a.assignments.History(), Rejoined: a.followRequested(),
 		// The servers give a host only the work that its features allow. A simulated host, which has no Kernel or no
 		// Images, claims the features that it can simulate.
@@ -242,7 +242,7 @@ func (a *Agent) sendHello(ctx context.Context, l *link) (first *agentpb.ToAgent,
 	hello.Features = append(hello.Features, "cpu-model", "hosted-zones", "kept-hardware", "load", "peer-storage", "replication")
 	hello.Features = append(hello.Features, "amazon-firmware", "routers", "status-checks")
 
-	if c.Kernel == nil || kernel.ReturnsReplies() {
+	if c.Kernel == nil || kernel.CanReturnReplies() {
 		hello.Features = append(hello.Features, "client-address")
 	}
 	if c.Kernel == nil || balancer.Installed() {

@@ -10,10 +10,10 @@ import (
 
 // consoleOutput returns the tail of an instance's console output, and the time of the last output.
 func (a *Agent) consoleOutput(instance string) ([]byte, time.Time, error) {
-	if a.cfg.Disk == nil {
+	if a.cfg.SimDisk == nil {
 		return console.Tail(a.executor.ConsoleLog(instance))
 	}
-	f, ok := a.cfg.Disk.Read(simdisk.Consoles + instance)
+	f, ok := a.cfg.SimDisk.Read(simdisk.Consoles + instance)
 	if !ok {
 		return nil, time.Now(), nil
 	}
@@ -22,8 +22,8 @@ func (a *Agent) consoleOutput(instance string) ([]byte, time.Time, error) {
 
 // lastOutputTime returns the time of an instance's last console output, or zero if there was none.
 func (a *Agent) lastOutputTime(instance string) time.Time {
-	if a.cfg.Disk != nil {
-		f, _ := a.cfg.Disk.Read(simdisk.Consoles + instance)
+	if a.cfg.SimDisk != nil {
+		f, _ := a.cfg.SimDisk.Read(simdisk.Consoles + instance)
 		return f.Changed
 	}
 	info, err := os.Stat(a.executor.ConsoleLog(instance))

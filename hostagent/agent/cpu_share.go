@@ -146,5 +146,5 @@ func (h *loadHistory) latest() (map[string]hypervisor.GuestCounters, time.Time) 
 	if h.err != nil {
 		return nil, time.Time{}
 	}
-	return h.last.Guests, h.at
+	return h.last.Guests, h.readAt
 }

@@ -13,7 +13,7 @@ import (
 const (
 	readMetersEvery   = 30 * time.Second // how often the meters are read
 	reportMetersEvery = 5 * time.Minute  // the longest time that any traffic stays unreported
-	reportMetersAt    = 8 << 20          // this much new traffic is reported at once
+	reportAfterBytes  = 8 << 20          // this much new traffic is reported at once
 )
 
 // reportDataTransfer sends the byte counters (meters) of this host's VPCs to the leader until ctx ends. The servers
@@ -41,7 +41,7 @@ func (a *Agent) reportDataTransfer(ctx context.Context) {
 			}
 		}
 
-		conn, due := a.controlConn.Load(), retired > 0 || total >= reported+reportMetersAt || (total != reported && time.Since(last) >= reportMetersEvery)
+		conn, due := a.controlConn.Load(), retired > 0 || total >= reported+reportAfterBytes || (total != reported && time.Since(last) >= reportMetersEvery)
 		if conn == nil || !due {
 			continue
 		}
@@ -54,7 +54,7 @@ func (a *Agent) reportDataTransfer(ctx context.Context) {
 			continue
 		}
 
-		a.cfg.Kernel.ForgetRetired(retired)
+		a.cfg.Kernel.ForgetFinalReadings(retired)
 		reported, last = total, time.Now()
 	}
 }

@@ -92,7 +92,7 @@ func (f *fileSystems) serverRuns(volume string) bool {
 }
 
 // openedBy names the guest or the file server that has a volume open, or returns "".
-func (a *Agent) holder(volume string) (string, error) {
+func (a *Agent) openedBy(volume string) (string, error) {
 	if a.fileSystems.serverRuns(volume) {
 		return "its file server", nil
 	}
@@ -106,7 +106,7 @@ func (f *fileSystems) reconcile(ctx context.Context, id string) (time.Duration, 
 	state, want := stored.(*fileServerState), f.a.assignments.Volume(id)
 	switch assigned := want.GetFileServer(); {
 	case !assigned.GetServe():
-		return 0, f.release(id, assigned)
+		return 0, f.stopServer(id, assigned)
 	case f.a.cfg.FileServers == nil: // a simulated host
 		f.a.reports.setFileServer(id, &agentpb.FileServerStatus{Volume: id, FileSystem: assigned.FileSystem, Serving: true})
 		return 0, nil
@@ -135,7 +135,7 @@ func (f *fileSystems) reconcile(ctx context.Context, id string) (time.Duration, 
 
 // stopServer stops a volume's NFS server, and confirms that to the control plane. assigned is nil if the control plane
 // no longer lists the NFS server, and then no confirmation is sent.
-func (f *fileSystems) release(id string, assigned *agentpb.FileServer) (err error) {
+func (f *fileSystems) stopServer(id string, assigned *agentpb.FileServer) (err error) {
 	if f.a.cfg.FileServers != nil {
 		err = f.a.cfg.FileServers.Stop(id)
 	}
@@ -207,7 +207,7 @@ func (f *fileSystems) specOf(want *agentpb.Volume) fileserver.Spec {
 }
 
 // guardianName returns the name under which the guardian finds the process of a volume's NFS server.
-func (f *fileSystems) domain(volume string) string { return f.a.cfg.Prefix + "-" + volume }
+func (f *fileSystems) guardianName(volume string) string { return f.a.cfg.Prefix + "-" + volume }
 
 // updateGuard marks or unmarks a volume's NFS server for the guardian, the process that kills marked NFS servers when
 // the host's lease expires. A mark stays until the control plane sets Guard.Released, because a failover may rely on
@@ -223,7 +223,7 @@ func (f *fileSystems) updateGuard(want *agentpb.Volume, state *fileServerState) 
 	case s.Guard.GetReleased(), s.Guard == nil && !s.Guarded:
 		err = folder.Unmark(want.Id)
 	case s.Guarded && !folder.IsMarked(want.Id) && f.a.mayMarkRunning():
-		err = folder.Mark(guardian.Mark{Instance: want.Id, Domain: f.domain(want.Id)})
+		err = folder.Mark(guardian.Mark{Instance: want.Id, Domain: f.guardianName(want.Id)})
 	}
 	if err != nil {
 		return err
@@ -237,7 +237,7 @@ func (f *fileSystems) updateGuard(want *agentpb.Volume, state *fileServerState) 
 // not prove that, even with a new lease, because the file system may have failed over while this host was disconnected.
 // The host therefore reports a random number, the ticket, and waits until the control plane echoes it, which proves
 // that the assignment is current. The echo must arrive before the lease during which the ticket was created expires.
-func (f *fileSystems) mayStart(s *agentpb.FileServer, state *fileServerState) error {
+func (f *fileSystems) checkMayStart(s *agentpb.FileServer, state *fileServerState) error {
 	expires := guardian.Now() + time.Minute
 	switch {
 	case s.Guarded:
@@ -266,7 +266,7 @@ func (f *fileSystems) start(ctx context.Context, want *agentpb.Volume, state *fi
 		return errors.New("its host lacks NFS-Ganesha: run `apt install nfs-ganesha nfs-ganesha-vfs e2fsprogs` there")
 	}
 
-	if err := f.mayStart(want.FileServer, state); err != nil {
+	if err := f.checkMayStart(want.FileServer, state); err != nil {
 		return err
 	}
 
@@ -283,7 +283,7 @@ func (f *fileSystems) start(ctx context.Context, want *agentpb.Volume, state *fi
 			err = errors.Join(err, servers.Stop(want.Id))
 		}
 	}()
-	if err := cmp.Or(servers.Start(ctx, want.Id, f.domain(want.Id)), f.mayStart(want.FileServer, state)); err != nil {
+	if err := cmp.Or(servers.Start(ctx, want.Id, f.guardianName(want.Id)), f.checkMayStart(want.FileServer, state)); err != nil {
 		return err
 	}
 

@@ -23,7 +23,7 @@ func TestFileServerNeedsATicketFromItsLease(t *testing.T) {
 	assigned := &agentpb.FileServer{Guarded: true, Ticket: 1}
 	expect := func(want error, when string) {
 		t.Helper()
-		if err := f.mayStart(assigned, state); !errors.Is(err, want) {
+		if err := f.checkMayStart(assigned, state); !errors.Is(err, want) {
 			t.Fatalf("%s: got %v, want %v", when, err, want)
 		}
 	}

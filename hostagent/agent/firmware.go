@@ -37,7 +37,7 @@ func (v localVolumes) UEFI(ctx context.Context, b *agentpb.Boot) (*hypervisor.UE
 		return nil, firmwareFailure(fmt.Sprintf("UEFI firmware is not installed: install the %s package (%s on Fedora)", debian, fedora))
 	}
 
-	path, size, err := v.a.cfg.Images.Variables(volume)
+	path, size, err := v.a.cfg.Images.VariablesFile(volume)
 	if errors.Is(err, imagestore.ErrNotFound) {
 		path, size, err = v.createVariables(ctx, b, builds)
 	}
@@ -65,7 +65,7 @@ func (v localVolumes) UEFI(ctx context.Context, b *agentpb.Boot) (*hypervisor.UE
 		if err := v.a.inheritTPM(v.a.assignments.Volume(volume)); err != nil {
 			return nil, err
 		}
-		out.TPM, err = v.a.cfg.Images.TPM(volume)
+		out.TPM, err = v.a.cfg.Images.TPMPath(volume)
 	}
 	return out, err
 }
@@ -78,7 +78,7 @@ func (v localVolumes) createVariables(ctx context.Context, b *agentpb.Boot, buil
 	if found, err := v.a.snapshots.restoreVariables(ctx, v.a.assignments.Volume(b.GetRootVolume())); err != nil {
 		return "", 0, err
 	} else if found {
-		return v.a.cfg.Images.Variables(b.GetRootVolume())
+		return v.a.cfg.Images.VariablesFile(b.GetRootVolume())
 	}
 
 	template, size := builds[0].Variables, builds[0].Size
@@ -159,7 +159,7 @@ func (a *Agent) variablesOfVolume(volume string) ([]byte, error) {
 		return uefivars.Pack(nil)
 	}
 
-	path, _, err := a.cfg.Images.Variables(volume)
+	path, _, err := a.cfg.Images.VariablesFile(volume)
 	if errors.Is(err, imagestore.ErrNotFound) {
 		return nil, errNoVariables
 	}

@@ -18,7 +18,7 @@ import (
 func (s *snapshots) firmwareOf(ctx context.Context, volume string) (map[string][]byte, error) {
 	var flash []byte
 	want := s.a.assignments.Volume(volume)
-	path, _, err := s.a.cfg.Images.Variables(volume)
+	path, _, err := s.a.cfg.Images.VariablesFile(volume)
 	if err == nil {
 		flash, err = os.ReadFile(path)
 	} else if errors.Is(err, imagestore.ErrNotFound) {
@@ -75,7 +75,7 @@ func (s *snapshots) restoreVariables(ctx context.Context, want *agentpb.Volume) 
 // This is needed if the volume's file was created before it became a root volume. The copy cannot wait for the first
 // boot, because the snapshot may be deleted by then.
 func (s *snapshots) ensureVariables(ctx context.Context, want *agentpb.Volume) error {
-	if _, _, err := s.a.cfg.Images.Variables(want.Id); !errors.Is(err, imagestore.ErrNotFound) {
+	if _, _, err := s.a.cfg.Images.VariablesFile(want.Id); !errors.Is(err, imagestore.ErrNotFound) {
 		return err
 	}
 	flash, err := s.inheritedVariables(ctx, want)
@@ -92,7 +92,7 @@ func (s *snapshots) inheritedVariables(ctx context.Context, want *agentpb.Volume
 	if !want.GetSnapshotVariables() || want.Incoming || s.place == nil {
 		return nil, nil
 	}
-	files, err := s.filesOf(ctx, want)
+	files, err := s.extraFilesOf(ctx, want)
 	if !want.Loading && (errors.Is(err, repository.ErrNotFound) || errors.Is(err, os.ErrNotExist)) { // the snapshot was deleted
 		return nil, nil
 	}

@@ -64,7 +64,7 @@ func (a *Agent) withLoadingState(v *agentpb.Volume) *agentpb.Volume {
 // setAsideObsolete renames this host's old files of volumes that are restored from a backup. The files may be newer
 // than the backup, and the next move of the volume to this host would overwrite them.
 func (a *Agent) setAsideObsolete(ctx context.Context, volumes []string) error {
-	if a.cfg.Images == nil || a.storage() != "" { // on shared storage, the existing file is already the restored volume
+	if a.cfg.Images == nil || a.storageName() != "" { // on shared storage, the existing file is already the restored volume
 		return nil
 	}
 

@@ -34,7 +34,7 @@ func (a *Agent) checkLANs() []*agentpb.LANStatus {
 // lanFailureMessage returns a message that names a guest's interface whose LAN device has failed, or "". The message is
 // for the instance's user, so it does not name the host's devices. An interface whose access to the LAN was revoked has
 // no device, and does not count as failed.
-func (s *hostStatus) lostLAN(want *agentpb.Boot) string {
+func (s *hostStatus) lanFailureMessage(want *agentpb.Boot) string {
 	failed := s.failedLANs.Load()
 	for _, i := range want.GetInterfaces() {
 		if failed != nil && i.Detach == agentpb.Interface_NO && i.Lan.GetDevice() != "" && slices.Contains(*failed, i.Lan.Id) {

@@ -38,34 +38,34 @@ type hostLease struct {
 	ttl      atomic.Int64 // the length of the last lease, as a time.Duration
 	stopping atomic.Bool  // the agent is about to exit, and has asked the servers to let its guests keep running without a lease
 
-	mu   sync.Mutex
-	last uint64                   // the number of the last heartbeat
-	sent map[uint64]time.Duration // the send time of each unanswered heartbeat by its number, on the clock of guardian.Now
+	mu         sync.Mutex
+	lastNumber uint64                   // the number of the last heartbeat
+	sent       map[uint64]time.Duration // the send time of each unanswered heartbeat by its number, on the clock of guardian.Now
 	// onAnswer is called when a server next answers a heartbeat. It may be nil.
-	answered func()
+	onAnswer func()
 }
 
 // nextHeartbeat builds the next heartbeat. A heartbeat with a number requests a lease. A host requests a lease only if
 // it has a guardian to enforce it. If the host's volumes are on local disks, the guardian must also be running.
-func (a *Agent) heartbeat() *agentpb.Heartbeat {
+func (a *Agent) nextHeartbeat() *agentpb.Heartbeat {
 	beat := &agentpb.Heartbeat{Stopping: a.lease.stopping.Load(), ClockUnixNano: time.Now().UnixNano()}
-	if a.cfg.Guardian == "" || (a.storage() == "" && !a.guardianRuns()) {
+	if a.cfg.Guardian == "" || (a.storageName() == "" && !a.guardianRuns()) {
 		return beat
 	}
 
 	l := &a.lease
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.last++
-	l.sent[l.last] = guardian.Now() // the lease counts from before the send, so it expires here no later than on the server
-	beat.Number = l.last
+	l.lastNumber++
+	l.sent[l.lastNumber] = guardian.Now() // the lease counts from before the send, so it expires here no later than on the server
+	beat.Number = l.lastNumber
 	return beat
 }
 
 // guardianRuns reports whether the guardian has been alive within the last minute, which allows for its restart. It is
 // always false on a host with shared storage.
 func (a *Agent) guardianRuns() bool {
-	return a.cfg.Guardian != "" && a.storage() == "" && a.cfg.Guardian.Alive(time.Minute)
+	return a.cfg.Guardian != "" && a.storageName() == "" && a.cfg.Guardian.Alive(time.Minute)
 }
 
 // reset forgets the heartbeats of the previous session.
@@ -90,7 +90,7 @@ func (l *hostLease) longestUnanswered() (longest time.Duration) {
 func (l *hostLease) whenAnswered(fn func()) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.answered = fn
+	l.onAnswer = fn
 }
 
 // extendLease extends the host's lease when a server has answered a heartbeat.
@@ -102,8 +102,8 @@ func (a *Agent) extendLease(in *agentpb.Lease) {
 			delete(a.lease.sent, n)
 		}
 	}
-	answered := a.lease.answered
-	a.lease.answered = nil
+	answered := a.lease.onAnswer
+	a.lease.onAnswer = nil
 	a.lease.mu.Unlock()
 
 	if answered != nil {

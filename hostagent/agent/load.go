@@ -30,7 +30,7 @@ const (
 type loadHistory struct {
 	mu      sync.Mutex
 	last    hypervisor.LoadCounters // the cumulative counters of the last reading
-	at      time.Time               // when last was read; zero before the first reading
+	readAt  time.Time               // when last was read; zero before the first reading
 	samples []loadSample            // oldest first
 	guests  map[string]guestLoad    // the moving averages, by instance ID
 	err     error                   // the error of the last reading
@@ -50,10 +50,10 @@ func (h *loadHistory) add(c hypervisor.LoadCounters, err error, now time.Time) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 
-	last, length, first := h.last, now.Sub(h.at), h.at.IsZero()
-	h.last, h.at, h.err = c, now, err
+	last, length, first := h.last, now.Sub(h.readAt), h.readAt.IsZero()
+	h.last, h.readAt, h.err = c, now, err
 	if err != nil {
-		h.at, h.samples, h.guests = time.Time{}, nil, nil
+		h.readAt, h.samples, h.guests = time.Time{}, nil, nil
 		return
 	}
 

@@ -24,9 +24,9 @@ type memoryPressure struct {
 
 // observe takes a reading, and returns why the host is under pressure, or "".
 func (p *memoryPressure) observe(m hypervisor.Memory, now time.Time) string {
-	found, wait := shortage(m, 1), pressureAfter
+	found, wait := describeShortage(m, 1), pressureAfter
 	if p.reason != "" {
-		found, wait = shortage(m, 2), reliefAfter
+		found, wait = describeShortage(m, 2), reliefAfter
 	}
 
 	switch {
@@ -43,7 +43,7 @@ func (p *memoryPressure) observe(m hypervisor.Memory, now time.Time) string {
 // describeShortage describes a lack of memory, or returns "". margin is 1 to detect a shortage, and 2 to check whether
 // it is over. Recovery thus takes twice the available memory or half the waiting for memory, so that the result does
 // not flap.
-func shortage(m hypervisor.Memory, margin int64) string {
+func describeShortage(m hypervisor.Memory, margin int64) string {
 	total, available := m.TotalKiB>>10, m.AvailableKiB>>10
 	floor := min(max(total/50, 128), 2048)
 	amount := fmt.Sprintf("available memory fell to %d of %d MiB", available, total)

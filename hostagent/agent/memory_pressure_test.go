@@ -46,7 +46,7 @@ func TestMemoryPressure(t *testing.T) {
 	if reports != 4 {
 		t.Errorf("two periods of pressure caused %d reports", reports)
 	}
-	if got := shortage(hypervisor.Memory{}, 1); got != "" {
+	if got := describeShortage(hypervisor.Memory{}, 1); got != "" {
 		t.Errorf("without a measurement: %q", got)
 	}
 }

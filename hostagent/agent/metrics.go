@@ -26,10 +26,10 @@ const (
 	measureEvery = 10 * time.Second
 	// maxUnsent is how many measurements are buffered while no server is available: one hour's worth for 200 guests.
 	maxUnsent = 100_000
-	maxSent   = 5000 // the most measurements in one message
+	maxBatch  = 5000 // the most measurements in one message
 	// These limits are like maxUnsent and maxBatch, in bytes. They matter for large measurements, which carry console
 	// output or network flow logs.
-	maxUnsentBytes, maxSentBytes = 64 << 20, 2 << 20
+	maxUnsentBytes, maxBatchBytes = 64 << 20, 2 << 20
 )
 
 // meter turns cumulative counters into CloudWatch measurements, and buffers them until they are sent.
@@ -37,8 +37,8 @@ type meter struct {
 	last   map[[2]string]reading // by resource and counter name
 	unsent []*agentpb.Measurement
 
-	began    time.Time                    // when this agent process began measuring
-	consoles map[string]*console.Follower // the read position in each console log, by instance ID
+	startedAt time.Time                    // when this agent process began measuring
+	consoles  map[string]*console.Follower // the read position in each console log, by instance ID
 }
 
 // reading is the value that a counter had at one time.
@@ -110,7 +110,7 @@ func (a *Agent) measure(ctx context.Context) {
 		return
 	}
 
-	m := &meter{last: map[[2]string]reading{}, began: time.Now()}
+	m := &meter{last: map[[2]string]reading{}, startedAt: time.Now()}
 	hostMeasured := false
 	for minute := time.Now().Truncate(time.Minute); ; {
 		began := time.Now().Truncate(measureEvery)
@@ -165,7 +165,7 @@ func (a *Agent) readConsoles(m *meter, boots []*agentpb.Boot) {
 		path, f := a.executor.ConsoleLog(b.InstanceId), was[b.InstanceId]
 		if f == nil {
 			f = new(console.Follower)
-			if was == nil && b.AcceptedUnixNano < m.began.UnixNano() {
+			if was == nil && b.AcceptedUnixNano < m.startedAt.UnixNano() {
 				f.SkipToEnd(path) // the previous agent process has sent the earlier lines
 			}
 		}
@@ -240,7 +240,7 @@ func (a *Agent) sendMeasurements(ctx context.Context, m *meter) {
 
 	m.unsent = m.unsent[len(m.unsent)-countFitting(slices.Backward(m.unsent), maxUnsent, maxUnsentBytes):]
 	for conn := a.controlConn.Load(); conn != nil && len(m.unsent) > 0; {
-		n := countFitting(slices.All(m.unsent), maxSent, maxSentBytes)
+		n := countFitting(slices.All(m.unsent), maxBatch, maxBatchBytes)
 		if _, err := agentpb.NewControlClient(conn).Measure(ctx, &agentpb.Measurements{HostId: a.cfg.HostID, Measurements: m.unsent[:n]}); err != nil {
 			a.cfg.Log.Debug("cannot send metrics to a server; will retry", "host_id", a.cfg.HostID, "err", err)
 			return

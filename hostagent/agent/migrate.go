@@ -9,7 +9,7 @@ import (
 
 // servePeers accepts incoming migrations and other requests from other hosts' agents until ctx ends.
 func (a *Agent) servePeers(ctx context.Context) {
-	if a.mover == nil || a.cfg.Migration == "" {
+	if a.mover == nil || a.cfg.PeerAddress == "" {
 		return
 	}
 	for ctx.Err() == nil {

@@ -29,17 +29,17 @@ func (b migrationBases) Bitmap(volume, snapshot string) string {
 // since a replicated snapshot.
 func (a *Agent) supportsBases(ctx context.Context) bool {
 	h, is := a.cfg.Hypervisor.(hypervisor.ChangeSender)
-	return is && a.loader.supported() && a.cfg.VolumesAtOnce && h.SendsChanges(ctx)
+	return is && a.loader.supported() && a.cfg.UseVolumesWhileLoading && h.SendsChanges(ctx)
 }
 
 // arrivesAsOverlay reports whether a migrating volume's new file is an overlay: it stores only the changes since a
 // snapshot that this host already has, so only those changes are transferred.
-func arrivesOnBase(want *agentpb.Volume) bool { return want.Incoming && want.Loading }
+func arrivesAsOverlay(want *agentpb.Volume) bool { return want.Incoming && want.Loading }
 
-// beginsAsSnapshot reports whether a volume's file is created from its snapshot. That is false for a volume that is
+// createdFromSnapshot reports whether a volume's file is created from its snapshot. That is false for a volume that is
 // copied in full with its migrating guest.
-func beginsAsSnapshot(want *agentpb.Volume) bool {
-	return want.Snapshot != "" && (!want.Incoming || arrivesOnBase(want))
+func createdFromSnapshot(want *agentpb.Volume) bool {
+	return want.Snapshot != "" && (!want.Incoming || arrivesAsOverlay(want))
 }
 
 // redirectBeforeRename prepares the file of the volume want.Renames for being renamed to want.Id. If the file is still

@@ -20,8 +20,8 @@ const (
 
 // offlineStarts is the state of starting guests without a server.
 type offlineStarts struct {
-	since   time.Time
-	waiting atomic.Bool // a guest's start is waiting for a server
+	agentStartedAt time.Time
+	waiting        atomic.Bool // a guest's start is waiting for a server
 }
 
 // offlinePolicy decides whether and when a guest that was ended by the host's reboot may start again without a server.
@@ -41,12 +41,12 @@ func (a *Agent) offlinePolicy(b *agentpb.Boot) boot.Offline {
 		}
 	})
 	delay := offlineStartDelay + time.Duration(ahead/max(a.cfg.VCPUs, 1))*offlineBatchInterval
-	return boot.Offline{Allowed: true, Wait: delay - time.Since(a.offlineStarts.since)}
+	return boot.Offline{Allowed: true, Wait: delay - time.Since(a.offlineStarts.agentStartedAt)}
 }
 
 // wakeOfflineStarts is called when a server has answered. It has the guests that were waiting to start without a server
 // reconciled again, because the server now decides about them.
-func (a *Agent) serverAnswered() {
+func (a *Agent) wakeOfflineStarts() {
 	if a.offlineStarts.waiting.Swap(false) {
 		a.assignments.Each("boot/", func(i *agentpb.Item) { a.bootLoop.Hint(i.GetBoot().GetInstanceId()) })
 	}
@@ -55,7 +55,7 @@ func (a *Agent) serverAnswered() {
 // selfContained reports whether a guest can start without a server: no other host can be running it, and this host has
 // everything that it needs.
 func (a *Agent) selfContained(b *agentpb.Boot) bool {
-	if a.cfg.Images == nil || a.storage() != "" || b.Want != agentpb.Boot_WANT_RUNNING || b.From != nil || b.To != nil || b.Memory != "" || b.Replicated {
+	if a.cfg.Images == nil || a.storageName() != "" || b.Want != agentpb.Boot_WANT_RUNNING || b.From != nil || b.To != nil || b.Memory != "" || b.Replicated {
 		return false
 	}
 	return !slices.ContainsFunc(assigned.VolumesOf(b), func(id string) bool {

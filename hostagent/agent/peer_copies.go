@@ -50,7 +50,7 @@ func (s *snapshots) syncPeerCopy(ctx context.Context, in *agentpb.HoldSnapshots)
 		defer done()
 	}
 
-	out, err := snapshot.Hold(ctx, own.Guarded(func() error { return checkRoomForOthers(own.String()) }), other, in)
+	out, err := snapshot.Hold(ctx, own.WithWriteCheck(func() error { return checkRoomForOthers(own.String()) }), other, in)
 	if err != nil {
 		return nil, err
 	}

@@ -45,7 +45,7 @@ func (s *snapshots) openPeer(ctx context.Context, at *agentpb.PeerRepository) (*
 
 // readLineage opens the lineage that contains a volume's source snapshot, on this host or on another, and passes it to
 // read. A lineage is a chain of incremental snapshots that share blocks and an encryption key.
-func (s *snapshots) readLine(ctx context.Context, want *agentpb.Volume, read func(*repository.Lineage) error) error {
+func (s *snapshots) readLineage(ctx context.Context, want *agentpb.Volume, read func(*repository.Lineage) error) error {
 	key, err := s.a.snapshotKey(ctx, want.Snapshot, want.SnapshotKey)
 	if err != nil {
 		return err
@@ -83,7 +83,7 @@ func (s *snapshots) copyFromPeer(ctx context.Context, c *agentpb.CopySnapshots) 
 		return err
 	}
 	defer done()
-	return from.CopyFolders(ctx, to, c.Folders)
+	return from.CopyAndVerify(ctx, to, c.Folders)
 }
 
 // removeMoved deletes the local copies of snapshots that have moved to another repository.

@@ -120,7 +120,7 @@ func (a *Agent) moveUnused(ctx context.Context, want *agentpb.Volume) (time.Dura
 		return 0, nil
 	}
 	// While a guest has the volume open, moveDisks handles the move.
-	if guest, err := a.holder(want.Id); err != nil || guest != "" {
+	if guest, err := a.openedBy(want.Id); err != nil || guest != "" {
 		return 2 * time.Second, err
 	}
 
@@ -144,7 +144,7 @@ func (a *Agent) moveUnused(ctx context.Context, want *agentpb.Volume) (time.Dura
 // assignment changes.
 func (a *Agent) copyUnused(ctx context.Context, want *agentpb.Volume) {
 	proceed := func(percent int) error {
-		guest, err := a.holder(want.Id)
+		guest, err := a.openedBy(want.Id)
 		now := a.assignments.Volume(want.Id)
 		if err != nil || guest != "" || ctx.Err() != nil || a.snapshots.hasPending(want.Id) ||
 			now.GetPoolMove().GetNumber() != want.PoolMove.Number || a.targetPool(now) == "" {

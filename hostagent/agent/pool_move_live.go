@@ -26,7 +26,7 @@ import (
 // switchMarker is the name of a file that exists in the instance's folder during a switch. It is a symbolic link,
 // because that can be created on a full disk. The link's target is text: the epoch (the number of the instance's
 // start), the volume's ID, and whether the guest was running.
-const switchLink = "switching"
+const switchMarker = "switching"
 
 // moveDisks advances the moves of a running guest's disks, one disk at a time. It returns when to call it again, or 0
 // if no disk is moving.
@@ -51,7 +51,7 @@ func (a *Agent) moveDisks(ctx context.Context, b *agentpb.Boot) (again time.Dura
 }
 
 // moveDisk takes the next step in moving one disk, and returns when to call it again. It starts a new copy only if
-// mayStart is true.
+// checkMayStart is true.
 func (a *Agent) moveDisk(ctx context.Context, copier hypervisor.DiskCopier, b *agentpb.Boot, want *agentpb.Volume, mayStart bool) (time.Duration, error) {
 	const poll = 500 * time.Millisecond
 	serial, to := boot.Serial(want.Id), a.targetPool(want)
@@ -147,7 +147,7 @@ func (a *Agent) switchDisk(ctx context.Context, copier hypervisor.DiskCopier, b 
 	}
 
 	dir := a.executor.Dir(b.InstanceId)
-	if err := os.Symlink(fmt.Sprint(b.Epoch, " ", volume, " ", guests[0].State == hypervisor.Running), filepath.Join(dir, switchLink)); err != nil {
+	if err := os.Symlink(fmt.Sprint(b.Epoch, " ", volume, " ", guests[0].State == hypervisor.Running), filepath.Join(dir, switchMarker)); err != nil {
 		return err
 	}
 
@@ -166,7 +166,7 @@ func (a *Agent) finishSwitch(ctx context.Context, instance string) error {
 		return nil
 	}
 
-	link := filepath.Join(a.executor.Dir(instance), switchLink)
+	link := filepath.Join(a.executor.Dir(instance), switchMarker)
 	text, err := os.Readlink(link)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil

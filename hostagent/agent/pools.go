@@ -50,7 +50,7 @@ func (a *Agent) choosePool(volume string) (string, error) {
 
 	best := pools[0]
 	if len(pools) > 1 {
-		growth := a.growth(all)
+		growth := a.remainingGrowth(all)
 		room := func(p imagestore.Pool) int64 {
 			_, free, err := diskSpace(p.Dir)
 			if err != nil {
@@ -65,7 +65,7 @@ func (a *Agent) choosePool(volume string) (string, error) {
 
 // remainingGrowth returns how much more disk space this host's volumes would use if they were written in full, in MiB,
 // by pool name. A volume's file is sparse, and grows as the guest writes.
-func (a *Agent) growth(pools []imagestore.Pool) map[string]int64 {
+func (a *Agent) remainingGrowth(pools []imagestore.Pool) map[string]int64 {
 	var volumes []*agentpb.Volume
 	a.assignments.Each("volume/", func(i *agentpb.Item) { volumes = append(volumes, i.GetVolume()) })
 
@@ -91,7 +91,7 @@ func (a *Agent) addStorageStatus(s *agentpb.HostStatus) {
 		s.Unready = "cannot read the host's pools: " + err.Error()
 	}
 
-	growth := a.growth(pools)
+	growth := a.remainingGrowth(pools)
 	if size, free, err := diskSpace(a.cfg.Images.Dir()); err == nil {
 		s.DiskMib, s.FreeMib, s.GrowthMib = size, free, growth[imagestore.DefaultPool]
 	}
@@ -180,7 +180,7 @@ func (a *Agent) changePool(ctx context.Context, c *agentpb.ChangePool) ([]byte, 
 func (a *Agent) checkUnused(pool string) error {
 	volumes, err := a.cfg.Images.PoolVolumes(pool)
 	for _, id := range volumes {
-		if guest, err := a.holder(id); err != nil || guest != "" {
+		if guest, err := a.openedBy(id); err != nil || guest != "" {
 			return cmp.Or(err, fmt.Errorf("%s uses the volume %s in the pool %s; stop the instance first", guest, id, pool))
 		}
 	}

@@ -33,7 +33,7 @@ func (a *Agent) probe(ctx context.Context, in *agentpb.Probe) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	return proto.Marshal(probeResult(r))
+	return proto.Marshal(probeResultToProto(r))
 }
 
 // parseProbe parses and validates a probe command. Even a server's command is checked, because the packet is injected
@@ -74,9 +74,9 @@ func checkProbePort(n int32) error {
 	return nil
 }
 
-func probeResult(r probe.Result) *agentpb.ProbeResult {
+func probeResultToProto(r probe.Result) *agentpb.ProbeResult {
 	out := &agentpb.ProbeResult{Unsent: r.Unsent, SourcePort: int32(r.SourcePort), Passed: r.Passed, Answered: r.Answered}
-	out.Reached, out.Moved = formatEndpoint(r.Reached), countersToProto(r.Moved)
+	out.Reached, out.Moved = formatEndpoint(r.Reached), countersToProto(r.Increased)
 	return out
 }
 

@@ -46,7 +46,7 @@ func TestProbeCommand(t *testing.T) {
 	good := func() *agentpb.Probe {
 		return &agentpb.Probe{VpcId: "vpc-1", InterfaceId: "eni-1", Source: "10.0.0.4", Destination: "10.0.0.5", Protocol: 6, SourcePort: 49152, Port: 443, Others: []string{"vpc-2"}}
 	}
-	net.did = probe.Result{SourcePort: 49153, Passed: []string{"vpc-1"}, Reached: netip.MustParseAddrPort("10.0.0.5:443"), Answered: true, Moved: []probe.Counter{{VPC: "vpc-1", Table: "filter", Rule: "-A egress -j x"}}}
+	net.did = probe.Result{SourcePort: 49153, Passed: []string{"vpc-1"}, Reached: netip.MustParseAddrPort("10.0.0.5:443"), Answered: true, Increased: []probe.Counter{{VPC: "vpc-1", Table: "filter", Rule: "-A egress -j x"}}}
 	r := ask(good())
 	got := new(agentpb.ProbeResult)
 	if err := proto.Unmarshal(r.Data, got); err != nil || r.Id != 3 || r.Error != "" {
@@ -135,8 +135,8 @@ func TestWatchCommands(t *testing.T) {
 		}
 		net.did = probe.WatchResult{
 			Arrived: "vx-1", Passed: true, Delivered: true, Translated: netip.MustParseAddrPort("10.0.0.9:1024"), Left: "gw",
-			Seen:  []probe.Sighting{{Link: "vx-1", Source: netip.MustParseAddrPort("10.0.0.4:49153"), Destination: netip.MustParseAddrPort("10.0.0.5:443")}, {Link: "micat1", Out: true}},
-			Moved: []probe.Counter{{VPC: "vpc-1", Table: "filter", Rule: "-A ingress -j DROP"}},
+			Seen:      []probe.Sighting{{Link: "vx-1", Source: netip.MustParseAddrPort("10.0.0.4:49153"), Destination: netip.MustParseAddrPort("10.0.0.5:443")}, {Link: "micat1", Out: true}},
+			Increased: []probe.Counter{{VPC: "vpc-1", Table: "filter", Rule: "-A ingress -j DROP"}},
 		}
 		if r := begin("one"); r.Error != "" {
 			t.Fatalf("begin: %v", r)

@@ -32,7 +32,7 @@ func (a *Agent) ReleaseGuests(ctx context.Context) {
 
 	if slices.ContainsFunc(marks, a.canBeReleased) {
 		a.lease.stopping.Store(true)
-		a.beatNow()
+		a.requestHeartbeat()
 
 		ctx, cancel := context.WithTimeout(ctx, releaseTimeout)
 		defer cancel()
@@ -77,8 +77,8 @@ func (a *Agent) mayMarkRunning() bool {
 	return !a.lease.stopping.Load() && a.cfg.Guardian.CheckLease() == nil && left > time.Duration(a.lease.ttl.Load())/2
 }
 
-// beatNow requests an immediate heartbeat.
-func (a *Agent) beatNow() {
+// requestHeartbeat requests an immediate heartbeat.
+func (a *Agent) requestHeartbeat() {
 	select {
 	case a.heartbeatRequests <- struct{}{}:
 	default:

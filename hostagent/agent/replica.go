@@ -47,7 +47,7 @@ func (s *snapshots) setUpReplicas() {
 
 // mustWaitForReplica reports whether a guest's migration or hibernation must wait, because a replica of its disks is
 // still being sent. The wait is short, because the servers cancel the replica when they ask for either operation.
-func (s *snapshots) delaysBoot(b *agentpb.Boot) bool {
+func (s *snapshots) mustWaitForReplica(b *agentpb.Boot) bool {
 	if b.GetTo() == nil && !b.GetHibernate() {
 		return false
 	}
@@ -84,7 +84,7 @@ func (s *snapshots) awaitReplicaWrites() {
 // takeOverDisk gives the volume want an existing file. The file belonged to the volume want.Renames, and was left here
 // when that volume failed over to another host. done is false while the file is still in use.
 func (a *Agent) takeOverDisk(ctx context.Context, want *agentpb.Volume) (done bool, err error) {
-	if guest, err := a.holder(want.Renames); err != nil || guest != "" || a.snapshots.hasPending(want.Renames) {
+	if guest, err := a.openedBy(want.Renames); err != nil || guest != "" || a.snapshots.hasPending(want.Renames) {
 		return false, err
 	}
 	if a.cfg.Images == nil {

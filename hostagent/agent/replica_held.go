@@ -30,7 +30,7 @@ import (
 
 // heldMarkerPrefix begins the name of the empty marker file of a held disk (see heldDisks). The agent deletes a file
 // that the servers no longer list only if it has such a marker.
-const heldPrefix = "held-"
+const heldMarkerPrefix = "held-"
 
 // conversionRetryDelay is the time between two attempts to convert a held disk into a replica when the destination is
 // too full.
@@ -46,9 +46,9 @@ type heldDisks struct {
 
 	// assignmentsReceived is true once a server has told this process which disks to hold. No file is deleted before
 	// that.
-	confirmed atomic.Bool
+	assignmentsReceived atomic.Bool
 	// renameMu keeps a file from being renamed to a held disk while its volume is returning to this host.
-	renaming longlock.Mutex
+	renameMu longlock.Mutex
 	// converting maps each file that is being converted to the ID of its new snapshot.
 	converting sync.Map
 }
@@ -65,7 +65,9 @@ func newHeldDisks(a *Agent) *heldDisks {
 // dir returns the folder of the marker files.
 func (h *heldDisks) dir() string { return filepath.Join(h.a.cfg.DataDir, "agent") }
 
-func (h *heldDisks) marker(file string) string { return filepath.Join(h.dir(), heldPrefix+file) }
+func (h *heldDisks) markerPath(file string) string {
+	return filepath.Join(h.dir(), heldMarkerPrefix+file)
+}
 
 // assigned returns the disks that the servers want this host to hold.
 func (h *heldDisks) assigned() (all []*agentpb.HeldDisk) {
@@ -85,7 +87,7 @@ func (h *heldDisks) keys() iter.Seq[string] {
 
 	entries, _ := os.ReadDir(h.dir()) // on an error, the next periodic call finds the markers
 	for _, e := range entries {
-		if file, isMarker := strings.CutPrefix(e.Name(), heldPrefix); isMarker {
+		if file, isMarker := strings.CutPrefix(e.Name(), heldMarkerPrefix); isMarker {
 			files = append(files, file)
 		}
 	}
@@ -105,8 +107,8 @@ func (h *heldDisks) exists(file string) (bool, error) {
 // holdIfAssigned turns a volume's file into a held disk by renaming it, together with its UEFI variables and TPM state.
 // It does nothing unless the servers ask for that and the file has not been renamed yet.
 func (h *heldDisks) holdIfAssigned(volume string) error {
-	h.renaming.Lock()
-	defer h.renaming.Unlock()
+	h.renameMu.Lock()
+	defer h.renameMu.Unlock()
 
 	for _, want := range h.assigned() {
 		if want.Snapshot.VolumeId != volume || h.a.reports.snapshotState(want.Snapshot.Id) != agentpb.SnapshotStatus_PENDING {
@@ -130,7 +132,7 @@ func (h *heldDisks) rename(volume string, want *agentpb.HeldDisk) error {
 		return err
 	}
 	if !found { // report the failure now, because a file that later appears under the volume's ID would have different content
-		h.fail(want)
+		h.reportMissing(want)
 		return nil
 	}
 
@@ -151,14 +153,14 @@ func (h *heldDisks) rename(volume string, want *agentpb.HeldDisk) error {
 
 // writeMarker creates a held disk's marker file, and makes it durable.
 func (h *heldDisks) writeMarker(file string) error {
-	if err := os.WriteFile(h.marker(file), nil, 0o600); err != nil {
+	if err := os.WriteFile(h.markerPath(file), nil, 0o600); err != nil {
 		return err
 	}
 	return atomicfile.SyncDir(h.dir())
 }
 
 // reportMissing reports that a held disk cannot become a replica, because its file does not exist.
-func (h *heldDisks) fail(want *agentpb.HeldDisk) {
+func (h *heldDisks) reportMissing(want *agentpb.HeldDisk) {
 	h.a.cfg.Log.Error("the disk that a volume has left on this host is missing", "volume", want.Snapshot.VolumeId)
 	h.a.reports.setSnapshot(&agentpb.SnapshotStatus{Id: want.Snapshot.Id, State: agentpb.SnapshotStatus_FAILED, Message: errNoVolume.Error()})
 }
@@ -171,10 +173,10 @@ func (h *heldDisks) prepareReturn(want *agentpb.Volume) (ready bool, err error) 
 	if h.a.cfg.Images == nil {
 		return true, nil
 	}
-	h.renaming.Lock()
-	defer h.renaming.Unlock()
+	h.renameMu.Lock()
+	defer h.renameMu.Unlock()
 
-	if _, err := os.Stat(h.marker(want.Renames)); errors.Is(err, fs.ErrNotExist) {
+	if _, err := os.Stat(h.markerPath(want.Renames)); errors.Is(err, fs.ErrNotExist) {
 		return true, nil
 	} else if err != nil {
 		return false, err
@@ -195,7 +197,7 @@ func (h *heldDisks) prepareReturn(want *agentpb.Volume) (ready bool, err error) 
 	case !held && named && h.hasVariables(want.Renames):
 		err = h.a.cfg.Images.Rename(want.Id, want.Renames)
 	case held && named:
-		if guest, err := h.a.holder(want.Id); err != nil || guest != "" {
+		if guest, err := h.a.openedBy(want.Id); err != nil || guest != "" {
 			return false, err
 		}
 		err = h.a.cfg.Images.DeleteVolume(want.Id)
@@ -204,7 +206,7 @@ func (h *heldDisks) prepareReturn(want *agentpb.Volume) (ready bool, err error) 
 }
 
 func (h *heldDisks) hasVariables(file string) bool {
-	_, _, err := h.a.cfg.Images.Variables(file)
+	_, _, err := h.a.cfg.Images.VariablesFile(file)
 	return err == nil
 }
 
@@ -221,7 +223,7 @@ func (h *heldDisks) reconcile(ctx context.Context, file string) (time.Duration, 
 	all := h.assigned()
 	n := slices.IndexFunc(all, func(want *agentpb.HeldDisk) bool { return want.File.Id == file })
 	if n < 0 {
-		return h.release(file)
+		return h.deleteUnassigned(file)
 	}
 
 	want := all[n]
@@ -239,7 +241,7 @@ func (h *heldDisks) reconcile(ctx context.Context, file string) (time.Duration, 
 		h.a.reports.setSnapshot(&agentpb.SnapshotStatus{Id: id, State: agentpb.SnapshotStatus_COMPLETED, Stored: stored.bytes, DataMib: stored.dataMiB})
 		return 0, nil
 	case errors.Is(err, errNoVolume):
-		h.fail(want)
+		h.reportMissing(want)
 		return 0, nil
 	case errors.Is(err, boot.ErrNotYet), errors.Is(err, snapshot.ErrUnwanted), ctx.Err() != nil:
 		return time.Second, nil
@@ -259,14 +261,14 @@ func (h *heldDisks) reconcile(ctx context.Context, file string) (time.Duration, 
 
 // deleteUnassigned deletes a held disk that the servers no longer list, unless its volume is returning and will reuse
 // the file. It returns when to try again, or 0.
-func (h *heldDisks) release(file string) (time.Duration, error) {
-	if !h.confirmed.Load() || h.a.awaitsTakeOver(file) {
+func (h *heldDisks) deleteUnassigned(file string) (time.Duration, error) {
+	if !h.assignmentsReceived.Load() || h.a.awaitsTakeOver(file) {
 		return 2 * time.Second, nil
 	}
 	if err := h.a.cfg.Images.DeleteVolume(file); err != nil {
 		return 0, err
 	}
-	if err := os.Remove(h.marker(file)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if err := os.Remove(h.markerPath(file)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return 0, err
 	}
 
@@ -353,8 +355,8 @@ func (h *heldDisks) newJob(ctx context.Context, want *agentpb.HeldDisk) (*snapsh
 // checkRenamed returns nil if a held disk's file has its new name. It returns boot.ErrNotYet while the file still has
 // its volume's name, and errNoVolume if neither file exists.
 func (h *heldDisks) checkRenamed(want *agentpb.HeldDisk) error {
-	h.renaming.Lock()
-	defer h.renaming.Unlock()
+	h.renameMu.Lock()
+	defer h.renameMu.Unlock()
 
 	if h.a.assignments.Item("held/"+want.Snapshot.Id) == nil {
 		return snapshot.ErrUnwanted

@@ -35,7 +35,7 @@ type poolRepository struct {
 // result.
 func (s *snapshots) openPoolRepositories(ctx context.Context) []poolRepository {
 	// A host with shared storage receives no replicas, because other hosts may use the same directory.
-	if s.maker == nil || s.a.storage() != "" {
+	if s.maker == nil || s.a.storageName() != "" {
 		return nil
 	}
 

@@ -146,14 +146,14 @@ func (r *replicaReport) hasBegun() bool {
 	return r.status.Begun
 }
 
-// interruptions are the errors that end a replica although nothing is wrong with its volume or the destination host.
-var interruptions = []error{boot.ErrNotYet, snapshot.ErrTooLate, snapshot.ErrOtherVolume}
+// interruptionErrors are the errors that end a replica although nothing is wrong with its volume or the destination host.
+var interruptionErrors = []error{boot.ErrNotYet, snapshot.ErrTooLate, snapshot.ErrOtherVolume}
 
 // failReplica marks a replica's status as failed with the given error.
 func (s *snapshots) failReplica(status *agentpb.SnapshotStatus, err error) {
 	status.State, status.Message = agentpb.SnapshotStatus_FAILED, err.Error()
 	status.NoRoom = errors.Is(err, repository.ErrFull)
-	status.Interrupted = slices.ContainsFunc(interruptions, func(cause error) bool { return errors.Is(err, cause) })
+	status.Interrupted = slices.ContainsFunc(interruptionErrors, func(cause error) bool { return errors.Is(err, cause) })
 	if !status.Interrupted {
 		s.a.cfg.Log.Error("replica failed", "snapshot", status.Id, "err", err)
 	}

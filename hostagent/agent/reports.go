@@ -24,7 +24,7 @@ type reports struct {
 	snapshots   map[string]*agentpb.SnapshotStatus   // by "snapshot/" + ID
 	templates   map[string]*agentpb.TemplateStatus   // pre-booted guests for fast launch, by "template/" + ID
 	fileServers map[string]*agentpb.FileServerStatus // NFS servers, by "files/" + volume ID
-	kept        *agentpb.KeptGuests                  // the guests that this host keeps although no server assigns them
+	keptGuests  *agentpb.KeptGuests                  // the guests that this host keeps although no server assigns them
 	host        *agentpb.HostStatus                  // nil until the host's first check
 	dirty       map[string]bool                      // the keys of the statuses that have not been sent over the current connection to a server
 }
@@ -162,8 +162,8 @@ func (r *reports) setFileServer(volume string, s *agentpb.FileServerStatus) {
 func (r *reports) setKeptGuests(all *agentpb.KeptGuests) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if !proto.Equal(r.kept, all) {
-		r.kept, r.dirty[keptKey] = all, true
+	if !proto.Equal(r.keptGuests, all) {
+		r.keptGuests, r.dirty[keptKey] = all, true
 		r.notify()
 	}
 }
@@ -249,7 +249,7 @@ func (r *reports) takeUnsent() *agentpb.Report {
 	}
 
 	if r.dirty[keptKey] {
-		out.Kept = r.kept
+		out.Kept = r.keptGuests
 	}
 	if r.dirty[hostKey] {
 		out.Host = r.host

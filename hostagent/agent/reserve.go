@@ -44,7 +44,7 @@ func (r *diskReserve) refill(freeMiB int64) {
 }
 
 // freeIfFull shrinks the reserve by one step if err means that the disk is full, and reports whether the caller should
-// try again. makesRoom says that the caller's work will free disk space; only such work may use the last half of the
+// try again. freesDiskSpace says that the caller's work will free disk space; only such work may use the last half of the
 // reserve.
 func (r *diskReserve) freeIfFull(err error, makesRoom bool) bool {
 	if full := errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) || errors.Is(err, imagestore.ErrNoSpace); !full || r.path == "" {
@@ -67,7 +67,7 @@ func isLeaving(b *agentpb.Boot) bool {
 
 // freesDiskSpace reports whether an update from a server stops, moves or deletes something, and so will free disk
 // space.
-func makesRoom(u *agentpb.Update) bool {
+func freesDiskSpace(u *agentpb.Update) bool {
 	return len(u.Del) > 0 || slices.ContainsFunc(u.Put, func(i *agentpb.Item) bool {
 		return (i.GetBoot() != nil && isLeaving(i.GetBoot())) || i.GetVolume().GetDeleted() || i.GetVolume().GetTo() != "" || i.GetLine() != nil
 	})

@@ -41,7 +41,7 @@ func (s *snapshots) restore(ctx context.Context, want *agentpb.Volume, into imag
 	if err != nil {
 		return err
 	}
-	return s.readLine(ctx, want, func(line *repository.Lineage) error {
+	return s.readLineage(ctx, want, func(line *repository.Lineage) error {
 		return s.maker.Disks.Serve(ctx, line, want.Snapshot, func(url string) error {
 			spec.URL = url
 			return into.Create(ctx, spec)

@@ -68,7 +68,7 @@ func (a serverClient) Visit(ctx context.Context, who *agentpb.Visitor) (agentpb.
 }
 
 // CACertificates asks the server for the CA certificates that guests must trust when they call the API.
-func (a serverClient) Trust(ctx context.Context) ([]byte, error) {
+func (a serverClient) CACertificates(ctx context.Context) ([]byte, error) {
 	conn := a.awaitConn(ctx)
 	if conn == nil {
 		return nil, errNoServer

@@ -51,7 +51,7 @@ func (a *Agent) runSession(ctx context.Context, l *link) (other *link, err error
 	defer cancel()
 	defer context.AfterFunc(ctx, l.cancel)()
 	a.endSession.Store(&cancel)
-	if l.storage != a.storage() {
+	if l.storage != a.storageName() {
 		return nil, errors.New("the host's storage has changed")
 	}
 
@@ -63,7 +63,7 @@ func (a *Agent) runSession(ctx context.Context, l *link) (other *link, err error
 
 	a.reports.markAllUnsent() // a new session receives all statuses
 	a.lease.reset()
-	a.serverAnswered()
+	a.wakeOfflineStarts()
 
 	sent, found := make(chan error, 1), make(chan *link, 1)
 	go func() {
@@ -118,7 +118,7 @@ func (a *Agent) watchForNewLeader(ctx context.Context, l *link) *link {
 func (a *Agent) sendLoop(ctx context.Context, stream agentpb.Control_SessionClient, every time.Duration) error {
 	beat := time.NewTicker(max(every, 10*time.Millisecond))
 	defer beat.Stop()
-	a.beatNow() // send the first heartbeat immediately
+	a.requestHeartbeat() // send the first heartbeat immediately
 	for {
 		var msg *agentpb.FromAgent
 		select {
@@ -133,9 +133,9 @@ func (a *Agent) sendLoop(ctx context.Context, stream agentpb.Control_SessionClie
 		case r := <-a.replies:
 			msg = &agentpb.FromAgent{Kind: &agentpb.FromAgent_Reply{Reply: r}}
 		case <-a.heartbeatRequests:
-			msg = &agentpb.FromAgent{Kind: &agentpb.FromAgent_Heartbeat{Heartbeat: a.heartbeat()}}
+			msg = &agentpb.FromAgent{Kind: &agentpb.FromAgent_Heartbeat{Heartbeat: a.nextHeartbeat()}}
 		case <-beat.C:
-			msg = &agentpb.FromAgent{Kind: &agentpb.FromAgent_Heartbeat{Heartbeat: a.heartbeat()}}
+			msg = &agentpb.FromAgent{Kind: &agentpb.FromAgent_Heartbeat{Heartbeat: a.nextHeartbeat()}}
 		}
 
 		if err := stream.Send(msg); err != nil {
@@ -170,7 +170,7 @@ func (a *Agent) receiveLoop(ctx context.Context, conn *grpc.ClientConn, stream a
 			// aside for this case, and retry.
 			a.assignMu.Lock()
 			changed, err := a.assignments.Apply(update)
-			for a.reserve.freeIfFull(err, err != nil && makesRoom(update)) {
+			for a.reserve.freeIfFull(err, err != nil && freesDiskSpace(update)) {
 				changed, err = a.assignments.Apply(update)
 			}
 			a.assignMu.Unlock()
@@ -187,7 +187,7 @@ func (a *Agent) receiveLoop(ctx context.Context, conn *grpc.ClientConn, stream a
 			}
 
 			failpoint.Hit("agent.assigned")
-			a.snapshots.held.confirmed.Store(true)
+			a.snapshots.held.assignmentsReceived.Store(true)
 			a.hintLoops(changed)
 		case *agentpb.ToAgent_Lease:
 			a.extendLease(k.Lease)
@@ -213,5 +213,5 @@ func (c *Config) migrationAddress() string {
 	if c.Peers == nil {
 		return ""
 	}
-	return c.Migration
+	return c.PeerAddress
 }

@@ -45,7 +45,7 @@ func (s *snapshots) create(ctx context.Context, want *agentpb.Snapshot) (again t
 	// Prepare a job for each snapshot of the batch.
 	var jobs, files []*snapshot.Job // jobs are read through the guest's QEMU, and files directly
 	for _, x := range s.nextBatch(ctx, want.Replica, owner, g) {
-		reader := s.readerOf(x.VolumeId, g)
+		reader := s.readingGuest(x.VolumeId, g)
 		at, err := s.prepareFile(ctx, x.VolumeId, reader)
 		if err == nil {
 			var j *snapshot.Job
@@ -135,7 +135,7 @@ func (s *snapshots) preempt(volume string) bool {
 
 // preemptWaitLimit is how long a preempted snapshot waits. It is longer than the pause between two attempts to start an
 // NFS server, so that the next attempt finds the volume unlocked.
-const preemptLimit = 20 * time.Second
+const preemptWaitLimit = 20 * time.Second
 
 // unlock releases the lock from tryLock or preempt. tryLock keeps failing for the given pause.
 func (s *snapshots) unlock(owner string, pause time.Duration) {
@@ -143,7 +143,7 @@ func (s *snapshots) unlock(owner string, pause time.Duration) {
 	defer s.mu.Unlock()
 
 	if s.preempted[owner] {
-		pause = max(pause, preemptLimit)
+		pause = max(pause, preemptWaitLimit)
 		delete(s.preempted, owner)
 	}
 	s.busy[owner] = time.Now().Add(pause)
@@ -214,7 +214,7 @@ func (s *snapshots) nextBatch(ctx context.Context, replicas bool, owner string, 
 }
 
 // rebootWaitLimit is how long a guest may take for a requested reboot before the snapshot is taken anyway.
-const rebootLimit = 5 * time.Minute
+const rebootWaitLimit = 5 * time.Minute
 
 // rebooted reports whether a guest has rebooted since the first call for the group of snapshots with the ID moment.
 // Just after a reboot, the guest's operating system has not started yet, so its file systems are in the clean state of
@@ -228,7 +228,7 @@ func (s *snapshots) rebooted(ctx context.Context, moment string, g snapshot.Gues
 	}
 	s.mu.Unlock()
 
-	if g.Instance == "" || time.Since(since) > rebootLimit {
+	if g.Instance == "" || time.Since(since) > rebootWaitLimit {
 		return true
 	}
 	guests, err := s.a.cfg.Hypervisor.Observe(ctx, g.Instance)
@@ -350,7 +350,7 @@ func (s *snapshots) newJob(ctx context.Context, want *agentpb.Snapshot, g snapsh
 }
 
 // maxSnapshotAttempts is the maximum number of attempts to take one snapshot.
-const maxTries = 5
+const maxSnapshotAttempts = 5
 
 // reportResult reports the result of a snapshot attempt to the servers, and returns the delay before a retry. Zero
 // means no retry.
@@ -402,12 +402,12 @@ func (s *snapshots) isFinalFailure(want *agentpb.Snapshot, err error) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 
-	s.tries[want.Id]++
+	s.failedAttempts[want.Id]++
 	if s.begun[want.Id] && want.Moment != "" {
 		return true
 	}
 	delete(s.begun, want.Id) // so that the guest's next start waits until the retry has fixed its point in time
-	return s.tries[want.Id] >= maxTries || slices.ContainsFunc(finalErrors, func(x error) bool { return errors.Is(err, x) })
+	return s.failedAttempts[want.Id] >= maxSnapshotAttempts || slices.ContainsFunc(finalErrors, func(x error) bool { return errors.Is(err, x) })
 }
 
 // finalErrors end a snapshot without another attempt.

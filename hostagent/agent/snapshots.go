@@ -41,7 +41,7 @@ type snapshots struct {
 	// fileReaders maps each volume whose file is being read directly, without a guest, to the function that cancels the
 	// read.
 	fileReaders     map[string]context.CancelFunc
-	tries           map[string]int       // the number of failed attempts, by snapshot
+	failedAttempts  map[string]int       // the number of failed attempts, by snapshot
 	rebootRequested map[string]time.Time // when each group of snapshots began to wait for its guest's reboot, by the group's ID
 	// busy contains the instances and detached volumes that cannot start a new snapshot. The value is zero while a
 	// snapshot is in progress, and otherwise the earliest time for the next snapshot.
@@ -54,7 +54,7 @@ type snapshots struct {
 
 func newSnapshots(a *Agent) *snapshots {
 	s := &snapshots{
-		a: a, begun: map[string]bool{}, fileReaders: map[string]context.CancelFunc{}, tries: map[string]int{}, rebootRequested: map[string]time.Time{},
+		a: a, begun: map[string]bool{}, fileReaders: map[string]context.CancelFunc{}, failedAttempts: map[string]int{}, rebootRequested: map[string]time.Time{},
 		busy: map[string]time.Time{}, preempted: map[string]bool{}, collected: map[string]*agentpb.Line{},
 	}
 
@@ -64,7 +64,7 @@ func newSnapshots(a *Agent) *snapshots {
 			Location: a.cfg.Repository, Known: filepath.Join(dir, "repository"), Moved: filepath.Join(dir, "repository-place"),
 			Claim: filepath.Join(dir, "repository-claim.json"), DataDir: a.cfg.DataDir,
 		}
-		s.maker = &snapshot.Maker{Place: s.place, Disks: a.cfg.Disks, Dir: filepath.Join(dir, "moments"), Log: a.cfg.Log}
+		s.maker = &snapshot.Maker{Place: s.place, Disks: a.cfg.SnapshotDisks, Dir: filepath.Join(dir, "moments"), Log: a.cfg.Log}
 		s.maker.Backups, _ = a.cfg.Hypervisor.(hypervisor.Backuper)
 		a.executor.Ready = s.readyToStart
 	} else if a.cfg.DataDir != "" {
@@ -174,8 +174,8 @@ func (s *snapshots) reconcile(ctx context.Context, key string) (time.Duration, e
 	if want == nil { // the servers withdraw an assignment once they have its result
 		s.mu.Lock()
 		delete(s.begun, id)
-		delete(s.tries, id)
-		maps.DeleteFunc(s.rebootRequested, func(_ string, since time.Time) bool { return time.Since(since) > 2*rebootLimit })
+		delete(s.failedAttempts, id)
+		maps.DeleteFunc(s.rebootRequested, func(_ string, since time.Time) bool { return time.Since(since) > 2*rebootWaitLimit })
 		s.mu.Unlock()
 		s.a.reports.forgetSnapshots(s.isAssigned)
 		return 0, nil
@@ -223,7 +223,7 @@ func (s *snapshots) copy(ctx context.Context, want *agentpb.Snapshot) (stored in
 	progress := func(percent int) {
 		s.a.reports.setSnapshot(&agentpb.SnapshotStatus{Id: want.Id, Progress: int32(percent / 10 * 10), Begun: true})
 	}
-	err = s.readLine(ctx, &agentpb.Volume{Snapshot: want.Source, SnapshotAt: want.SourceAt}, func(from *repository.Lineage) error {
+	err = s.readLineage(ctx, &agentpb.Volume{Snapshot: want.Source, SnapshotAt: want.SourceAt}, func(from *repository.Lineage) error {
 		stored, err = s.maker.Reencrypt(ctx, want, key, from, progress)
 		return err
 	})

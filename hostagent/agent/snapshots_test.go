@@ -61,7 +61,7 @@ func TestASnapshotWhoseGuestDied(t *testing.T) {
 	}{
 		{"", io.ErrUnexpectedEOF, false}, {"snap-0", io.ErrUnexpectedEOF, true}, {"", snapshot.ErrTooLate, true},
 	} {
-		s := &snapshots{begun: map[string]bool{"snap-1": true}, tries: map[string]int{}}
+		s := &snapshots{begun: map[string]bool{"snap-1": true}, failedAttempts: map[string]int{}}
 		if got := s.isFinalFailure(&agentpb.Snapshot{Id: "snap-1", Moment: c.moment}, c.err); got != c.final {
 			t.Errorf("moment %q, %v: given up: %v", c.moment, c.err, got)
 		}

@@ -24,8 +24,8 @@ import (
 
 // The messages that the fast launch agent, a service inside the guest's image, prints on the serial console.
 const (
-	templateBegun = "mica-fast-launch: preparing" // printed early in the boot
-	templateReady = "mica-fast-launch: ready"     // printed when the guest can be saved
+	templateBegunMessage = "mica-fast-launch: preparing" // printed early in the boot
+	templateReadyMessage = "mica-fast-launch: ready"     // printed when the guest can be saved
 )
 
 const (
@@ -193,9 +193,9 @@ func (t *templates) create(ctx context.Context, want *agentpb.Template) (failure
 func checkTemplateConsole(output []byte, after time.Duration) (ready bool, failure error) {
 	has := func(words string) bool { return bytes.Contains(output, []byte(words)) }
 	switch {
-	case has(templateReady):
+	case has(templateReadyMessage):
 		return true, nil
-	case !has(templateBegun) && (has(" login: ") || has("built-in shell") || after > templateBootTimeout):
+	case !has(templateBegunMessage) && (has(" login: ") || has("built-in shell") || after > templateBootTimeout):
 		return false, errNoFastLaunchAgent
 	case after > templateBootTimeout:
 		return false, fmt.Errorf("the guest did not finish booting within %v; "+

@@ -24,7 +24,7 @@ func (a *Agent) readTPM(volume string) ([]byte, error) {
 	if a.assignments.Boot(instance).GetRootVolume() != volume {
 		instance = ""
 	}
-	path, err := a.cfg.Images.TPM(volume)
+	path, err := a.cfg.Images.TPMPath(volume)
 	if err != nil {
 		return nil, err
 	}
@@ -51,7 +51,7 @@ func (a *Agent) inheritTPM(want *agentpb.Volume) error {
 
 	state := want.Tpm
 	if len(state) == 0 {
-		path, err := a.cfg.Images.TPM(want.Id)
+		path, err := a.cfg.Images.TPMPath(want.Id)
 		if err == nil {
 			_, err = os.Stat(path)
 		}

@@ -103,7 +103,7 @@ func (t *transfers) reconcile(ctx context.Context, key string) (time.Duration, e
 		return time.Second, nil
 	case errors.Is(err, errInterrupted):
 		t.a.cfg.Log.Warn("disk import or export will start again", "id", id, "err", err)
-		return interruptedPause, nil
+		return interruptedRetryDelay, nil
 	case err != nil:
 		t.a.cfg.Log.Warn("disk import or export failed", "id", id, "err", err)
 		status.State, status.Message = agentpb.SnapshotStatus_FAILED, transferErrorMessage(err)

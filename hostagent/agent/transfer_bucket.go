@@ -22,7 +22,7 @@ var (
 )
 
 // interruptedRetryDelay is the wait before an interrupted import or export starts again.
-const interruptedPause = 15 * time.Second
+const interruptedRetryDelay = 15 * time.Second
 
 // bucketError converts a gRPC error from ReadObject or WriteObject to errInterrupted or errBucket, where one of them
 // applies.

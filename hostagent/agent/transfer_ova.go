@@ -83,7 +83,7 @@ func (t *transfers) examineDisk(ctx context.Context, images *imagestore.Store, f
 		return d, nil
 	}
 
-	root, err := t.examine(ctx, images, from, status)
+	root, err := t.fetchAndValidate(ctx, images, from, status)
 	if err != nil {
 		return nil, err
 	}

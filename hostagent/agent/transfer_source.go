@@ -36,7 +36,7 @@ func (t *transfers) simulateImport(ctx context.Context, from *agentpb.Import, st
 }
 
 // fetchAndValidate downloads an import's file into an image store, and validates it. The caller must close the disk.
-func (t *transfers) examine(ctx context.Context, images *imagestore.Store, from *agentpb.Import, status *agentpb.SnapshotStatus) (*imagestore.Disk, error) {
+func (t *transfers) fetchAndValidate(ctx context.Context, images *imagestore.Store, from *agentpb.Import, status *agentpb.SnapshotStatus) (*imagestore.Disk, error) {
 	t.reportProgress(status, "pending", 0)
 	digest, err := t.checksum(ctx, from)
 	if err != nil {
@@ -59,7 +59,7 @@ func (t *transfers) examine(ctx context.Context, images *imagestore.Store, from 
 		read.r = digest.Verify(file)
 	}
 
-	disk, err := images.Examine(ctx, read, imagestore.Options{
+	disk, err := images.PrepareDisk(ctx, read, imagestore.Options{
 		Format: imagestore.Format(from.Format), Size: max(length, 0), Bootable: from.Bootable, AllDisks: from.AllDisks || from.Disk > 0,
 	})
 	switch {
@@ -113,7 +113,7 @@ func (t *transfers) openSource(ctx context.Context, id string, from *agentpb.Imp
 	case from.FromServer:
 		return t.readFromServer(ctx, id)
 	case from.Url == "":
-		return openObject(ctx, from)
+		return openBucketObject(ctx, from)
 	}
 
 	getter, err := t.downloader(from)
@@ -131,7 +131,7 @@ func (t *transfers) openSource(ctx context.Context, id string, from *agentpb.Imp
 }
 
 // openBucketObject opens a disk's file in a bucket.
-func openObject(ctx context.Context, from *agentpb.Import) (file io.ReadCloser, length int64, err error) {
+func openBucketObject(ctx context.Context, from *agentpb.Import) (file io.ReadCloser, length int64, err error) {
 	at, err := repository.ObjectsAt(from.Place)
 	if err != nil {
 		return nil, 0, err

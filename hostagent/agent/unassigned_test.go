@@ -63,7 +63,7 @@ func TestAServerThatForgotTakesNothing(t *testing.T) {
 	w.start()
 	testkit.Wait(t, 10*time.Second, "it to be reported after a restart", runs)
 
-	if all, err := assigned.Kept(w.dir); err != nil || len(all) != 1 || all[0] != instance {
+	if all, err := assigned.KeptInstances(w.dir); err != nil || len(all) != 1 || all[0] != instance {
 		t.Errorf("kept: %v %v", all, err)
 	}
 	a := w.assigned()
@@ -89,7 +89,7 @@ func TestAServerThatForgotTakesNothing(t *testing.T) {
 // servers take back any item that they assign again.
 func TestWhatIsKept(t *testing.T) {
 	runs := true
-	a, err := assigned.Open(assigned.Options{Path: assigned.File(t.TempDir()), Runs: func(*agentpb.Boot) bool { return runs }})
+	a, err := assigned.Open(assigned.Options{Path: assigned.File(t.TempDir()), IsRunning: func(*agentpb.Boot) bool { return runs }})
 	require.NoError(t, err)
 	seq := uint64(0)
 	apply := func(complete bool, del []string, put ...*agentpb.Item) {

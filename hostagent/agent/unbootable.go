@@ -15,14 +15,14 @@ import (
 // because it can be read again from their console logs.
 type unbootableGuests struct {
 	mu   sync.Mutex
-	seen map[string]seenConsole // the latest check, by instance
+	seen map[string]consoleCheck // the latest check, by instance
 }
 
 // consoleCheck is the result of searching a console log for the firmware's message that there is nothing to boot.
-type seenConsole struct {
-	epoch   int64     // the number of the instance's run that was checked
-	changed time.Time // the log's modification time
-	reason  string    // the message for the user; empty if the firmware did not complain
+type consoleCheck struct {
+	epoch       int64     // the number of the instance's run that was checked
+	logModified time.Time // the log's modification time
+	reason      string    // the message for the user; empty if the firmware did not complain
 }
 
 // reason returns why a guest's firmware could not boot, or "".
@@ -45,25 +45,25 @@ func (u *unbootableGuests) forget(instance string) {
 // checkUnbootable reads a running guest's console if it has changed since the last check, and reports whether the
 // guest's firmware has found nothing to boot.
 func (a *Agent) checkUnbootable(b *agentpb.Boot) bool {
-	u, now := &a.unbootable, seenConsole{epoch: b.Epoch}
+	u, now := &a.unbootable, consoleCheck{epoch: b.Epoch}
 	u.mu.Lock()
 	was := u.seen[b.InstanceId]
 	u.mu.Unlock()
 
 	// Ignore a log that has not changed since this run of the instance began, because it covers only earlier runs.
 	if said := a.lastOutputTime(b.InstanceId); !said.IsZero() && said.UnixNano() >= b.AcceptedUnixNano {
-		if now.changed = said; was.epoch == now.epoch && was.changed.Equal(now.changed) {
+		if now.logModified = said; was.epoch == now.epoch && was.logModified.Equal(now.logModified) {
 			return was.reason != ""
 		}
 		out, _, err := a.consoleOutput(b.InstanceId)
-		if said := console.Unbootable(out); err == nil && said != "" {
+		if said := console.NoBootDeviceMessage(out); err == nil && said != "" {
 			now.reason = unbootableMessage(b, said)
 		}
 	}
 
 	u.mu.Lock()
 	if u.seen == nil {
-		u.seen = map[string]seenConsole{}
+		u.seen = map[string]consoleCheck{}
 	}
 	u.seen[b.InstanceId] = now
 	u.mu.Unlock()

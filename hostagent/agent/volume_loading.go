@@ -68,10 +68,10 @@ func (l *volumeLoader) supported() bool {
 // loadsLazily reports whether a volume that is created from a snapshot is used, or will be used, while it is still
 // loading.
 func (l *volumeLoader) loadsLazily(want *agentpb.Volume) bool {
-	if arrivesOnBase(want) {
+	if arrivesAsOverlay(want) {
 		return l.supported()
 	}
-	if !l.supported() || (want.Loading && want.SnapshotAt == nil && !want.Fetch && !want.Cd && want.FileServer == nil && l.a.cfg.VolumesAtOnce && !l.a.cfg.Images.InCeph(want.Id)) {
+	if !l.supported() || (want.Loading && want.SnapshotAt == nil && !want.Fetch && !want.Cd && want.FileServer == nil && l.a.cfg.UseVolumesWhileLoading && !l.a.cfg.Images.InCeph(want.Id)) {
 		return l.supported()
 	}
 	// The file may be incomplete although the servers do not know that, for example after they were restored from a
@@ -164,7 +164,7 @@ func (l *volumeLoader) prepareOpen(ctx context.Context, want *agentpb.Volume) er
 
 // checkSnapshot opens a volume's snapshot, so that any problem with it is reported before a guest starts.
 func (l *volumeLoader) checkSnapshot(ctx context.Context, want *agentpb.Volume) error {
-	return l.a.snapshots.asBootFailure(want, l.a.snapshots.readLine(ctx, want, func(line *repository.Lineage) error {
+	return l.a.snapshots.asBootFailure(want, l.a.snapshots.readLineage(ctx, want, func(line *repository.Lineage) error {
 		_, err := line.Manifest(ctx, want.Snapshot)
 		return err
 	}))
@@ -280,7 +280,7 @@ func (l *volumeLoader) loadThroughGuest(ctx context.Context, want *agentpb.Volum
 		return nil
 	}
 
-	if err := l.a.cfg.Images.KeepSource(want.Id); err != nil {
+	if err := l.a.cfg.Images.RecordSource(want.Id); err != nil {
 		return err
 	}
 	percent, whole, err := l.a.cfg.Hypervisor.(hypervisor.DiskLoader).Load(ctx, b.InstanceId, b.Epoch, boot.Serial(want.Id))

@@ -131,7 +131,7 @@ func (v volumeFiles) Open(volume, companion, host string) (*os.File, error) {
 		return nil, fmt.Errorf("the volume is not being moved to host %s", host)
 	}
 
-	if guest, err := v.a.holder(volume); err != nil || (guest != "" && want.CdTo != host) {
+	if guest, err := v.a.openedBy(volume); err != nil || (guest != "" && want.CdTo != host) {
 		return nil, errors.Join(err, fmt.Errorf("the volume is in use by %s", guest))
 	}
 

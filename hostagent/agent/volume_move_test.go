@@ -70,7 +70,7 @@ func TestAVolumesFileGoesToAnotherHost(t *testing.T) {
 		h, err := sim.New(sim.Options{})
 		require.NoError(t, err)
 		p := &pipes{host: host, all: all}
-		a, err := New(Config{HostID: host, DataDir: dir, RunDir: t.TempDir(), Images: store, Hypervisor: h, Peers: p, Migration: "here:1", Log: slog.New(slog.DiscardHandler)})
+		a, err := New(Config{HostID: host, DataDir: dir, RunDir: t.TempDir(), Images: store, Hypervisor: h, Peers: p, PeerAddress: "here:1", Log: slog.New(slog.DiscardHandler)})
 		require.NoError(t, err)
 		a.fetches.setUp(t.Context())
 		return a, p

@@ -61,7 +61,7 @@ func (v localVolumes) fetchSource(ctx context.Context, want *agentpb.Volume) err
 	if want.Snapshot != "" && (want.From != nil || want.To != "") {
 		return boot.ErrNotYet // the volume is moving between hosts; wait until the servers assign it to this host
 	}
-	if beginsAsSnapshot(want) {
+	if createdFromSnapshot(want) {
 		return v.a.snapshots.createFromSnapshot(ctx, want)
 	}
 	if want.ImageDigest == "" { // the volume starts empty, or its content arrives with a guest that migrates here
@@ -151,7 +151,7 @@ func (v localVolumes) ensureDisk(ctx context.Context, want *agentpb.Volume) (hyp
 	switch {
 	case want.CdFrom != nil:
 		err = v.a.copyCD(ctx, want)
-	case beginsAsSnapshot(want):
+	case createdFromSnapshot(want):
 		err = v.a.snapshots.createFromSnapshot(ctx, want)
 	case v.a.cfg.Images.InCeph(want.Id): // run in the background, because the image may have to be copied into Ceph first
 		err = v.a.fetches.waitOrFail(ctx, want.Id, func(ctx context.Context, _ string) error { return driver.Create(ctx, spec) })
@@ -212,13 +212,13 @@ func (a *Agent) describeVolume(ctx context.Context, want *agentpb.Volume) (image
 }
 
 // Shape returns the size and the I/O limits that a volume should have.
-func (v localVolumes) Shape(volume string) hypervisor.Shape { return v.a.shape(volume) }
+func (v localVolumes) Shape(volume string) hypervisor.Shape { return v.a.sizeAndLimits(volume) }
 
 // Shape returns the size and the I/O limits that a volume should have.
-func (v simVolumes) Shape(volume string) hypervisor.Shape { return v.a.shape(volume) }
+func (v simVolumes) Shape(volume string) hypervisor.Shape { return v.a.sizeAndLimits(volume) }
 
 // sizeAndLimits returns the size and the I/O limits that the servers have set for a volume.
-func (a *Agent) shape(volume string) hypervisor.Shape {
+func (a *Agent) sizeAndLimits(volume string) hypervisor.Shape {
 	v := a.assignments.Volume(volume)
 	return hypervisor.Shape{SizeGiB: int(v.GetSizeGib()), IOPS: int(v.GetIops()), ThroughputMiB: int(v.GetThroughputMib())}
 }
@@ -243,12 +243,12 @@ func (a *Agent) reportVolume(want *agentpb.Volume, impaired string) {
 }
 
 // diskStallMessage is reported for a guest that QEMU has paused after a disk I/O error, and for its volumes.
-const stalledMessage = "the host's storage is full or failing: the guest is paused and resumes when the storage is writable again"
+const diskStallMessage = "the host's storage is full or failing: the guest is paused and resumes when the storage is writable again"
 
 // stallReason returns diskStallMessage if an instance's guest is paused by a disk I/O error, and otherwise "".
 func (a *Agent) stallReason(instance string) string {
 	if a.executor.Stalled(instance) {
-		return stalledMessage
+		return diskStallMessage
 	}
 	return ""
 }
@@ -264,14 +264,16 @@ func (a *Agent) reportVolumes(b *agentpb.Boot) {
 }
 
 // Drop deletes this host's file of a volume that now belongs to another host.
-func (v localVolumes) Drop(_ context.Context, volume string) error { return v.a.dropCopy(volume) }
+func (v localVolumes) Drop(_ context.Context, volume string) error {
+	return v.a.deleteStaleCopy(volume)
+}
 
 // Abandon deletes the file of a new volume whose guest failed to start here, unless the file contains data. On shared
 // storage the file is kept, because the host that tries the start next uses the same file and may already have opened
 // it.
 func (v localVolumes) Abandon(volume string) error {
 	want := v.a.assignments.Volume(volume)
-	if want == nil || want.Exists || want.Incoming || v.a.storage() != "" {
+	if want == nil || want.Exists || want.Incoming || v.a.storageName() != "" {
 		return nil
 	}
 
@@ -287,7 +289,7 @@ func (v localVolumes) Abandon(volume string) error {
 
 // deleteStaleCopy removes this host's file of a volume that belongs to another host. It does nothing if the volume, or
 // another volume that is about to take over the file, belongs here.
-func (a *Agent) dropCopy(volume string) error {
+func (a *Agent) deleteStaleCopy(volume string) error {
 	if have := a.assignments.Volume(volume); (have != nil && !have.Incoming) || a.awaitsTakeOver(volume) {
 		return nil
 	}
@@ -301,11 +303,11 @@ type simVolumes struct {
 }
 
 // Drop deletes this host's file of a volume that now belongs to another host.
-func (v simVolumes) Drop(_ context.Context, volume string) error { return v.a.dropCopy(volume) }
+func (v simVolumes) Drop(_ context.Context, volume string) error { return v.a.deleteStaleCopy(volume) }
 
 // Abandon deletes the file of a new volume whose guest failed to start here, unless the storage is shared.
 func (v simVolumes) Abandon(volume string) error {
-	if want := v.a.assignments.Volume(volume); want == nil || want.Exists || want.Incoming || v.a.storage() != "" {
+	if want := v.a.assignments.Volume(volume); want == nil || want.Exists || want.Incoming || v.a.storageName() != "" {
 		return nil
 	}
 	return v.a.deleteVolumeFile(volume)
@@ -319,8 +321,8 @@ func (v simVolumes) Volume(_ context.Context, volume string) (hypervisor.Disk, e
 	if want := v.a.assignments.Volume(volume); want.GetFrom() != nil || want.GetTo() != "" {
 		return hypervisor.Disk{}, boot.ErrNotYet
 	}
-	if _, ok := v.a.cfg.Disk.Read(simdisk.Volumes + volume); !ok {
-		if err := v.a.cfg.Disk.Write(simdisk.Volumes+volume, nil); err != nil {
+	if _, ok := v.a.cfg.SimDisk.Read(simdisk.Volumes + volume); !ok {
+		if err := v.a.cfg.SimDisk.Write(simdisk.Volumes+volume, nil); err != nil {
 			return hypervisor.Disk{}, err
 		}
 	}

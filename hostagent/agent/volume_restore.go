@@ -46,7 +46,7 @@ func (s *snapshots) restoreFirmware(ctx context.Context, want *agentpb.Volume) e
 		return s.asBootFailure(want, err)
 	}
 
-	files, err := s.filesOf(ctx, want)
+	files, err := s.extraFilesOf(ctx, want)
 	if err == nil {
 		err = s.a.cfg.Images.RestoreFirmware(want.Id, files)
 	}
@@ -57,8 +57,8 @@ func (s *snapshots) restoreFirmware(ctx context.Context, want *agentpb.Volume) e
 }
 
 // extraFilesOf returns the extra files, such as UEFI variables, that are stored in a volume's source snapshot.
-func (s *snapshots) filesOf(ctx context.Context, want *agentpb.Volume) (files map[string][]byte, err error) {
-	err = s.readLine(ctx, want, func(line *repository.Lineage) error {
+func (s *snapshots) extraFilesOf(ctx context.Context, want *agentpb.Volume) (files map[string][]byte, err error) {
+	err = s.readLineage(ctx, want, func(line *repository.Lineage) error {
 		files, err = line.Files(ctx, want.Snapshot)
 		return err
 	})
@@ -76,7 +76,7 @@ func (a *Agent) mustFinishLoading(want *agentpb.Volume) bool {
 }
 
 // maxConcurrentRestores is how many volumes fetchRestored copies at the same time.
-const restoresAtOnce = 2
+const maxConcurrentRestores = 2
 
 // fetchRestored copies all data of a restored volume that has no guest, in the background, and reports the result. It
 // returns the delay until it must be called again, or zero.

@@ -78,7 +78,7 @@ func (a *Agent) reconcileVolume(ctx context.Context, id string) (time.Duration, 
 	if b := a.assignments.Boot(want.InstanceId); b != nil && usesVolume(b, id) && a.reports.phase(b.InstanceId, b.Epoch) < boot.PhaseReleased {
 		return 200 * time.Millisecond, nil // its guest may still have it open
 	}
-	if guest, err := a.holder(id); err != nil || guest != "" { // a guest has not yet released the detached volume
+	if guest, err := a.openedBy(id); err != nil || guest != "" { // a guest has not yet released the detached volume
 		return 2 * time.Second, err
 	}
 	if a.snapshots.hasPending(id) {
@@ -144,7 +144,7 @@ func (a *Agent) checkFile(ctx context.Context, want *agentpb.Volume) error {
 // grow enlarges a volume's file to its assigned size. It does nothing while a guest has the volume open, because QEMU
 // then resizes it.
 func (a *Agent) grow(ctx context.Context, want *agentpb.Volume) error {
-	if guest, err := a.holder(want.Id); err != nil || guest != "" {
+	if guest, err := a.openedBy(want.Id); err != nil || guest != "" {
 		return err
 	}
 
@@ -175,11 +175,11 @@ func (a *Agent) noteDiskDeleted(instance string) error {
 		return nil
 	}
 
-	if a.cfg.Disk != nil {
-		if _, ok := a.cfg.Disk.Read(simdisk.Boots + instance); !ok {
+	if a.cfg.SimDisk != nil {
+		if _, ok := a.cfg.SimDisk.Read(simdisk.Boots + instance); !ok {
 			return nil
 		}
-		return a.cfg.Disk.Write(simdisk.Deleted+instance, nil)
+		return a.cfg.SimDisk.Write(simdisk.Deleted+instance, nil)
 	}
 
 	err := os.WriteFile(filepath.Join(a.executor.Dir(instance), diskDeletedFile), nil, 0o600)
@@ -191,8 +191,8 @@ func (a *Agent) noteDiskDeleted(instance string) error {
 
 // diskDeleted reports whether an instance has the marker diskDeletedFile.
 func (a *Agent) diskDeleted(instance string) bool {
-	if a.cfg.Disk != nil {
-		_, ok := a.cfg.Disk.Read(simdisk.Deleted + instance)
+	if a.cfg.SimDisk != nil {
+		_, ok := a.cfg.SimDisk.Read(simdisk.Deleted + instance)
 		return ok
 	}
 	_, err := os.Stat(filepath.Join(a.executor.Dir(instance), diskDeletedFile))
@@ -219,7 +219,7 @@ func (a *Agent) destroyVolume(ctx context.Context, id string) error {
 // failover. A missing file is not an error.
 func (a *Agent) deleteVolumeFile(id string) error {
 	if a.cfg.Images == nil {
-		if err := a.cfg.Disk.Remove(simdisk.Volumes + id); err != nil {
+		if err := a.cfg.SimDisk.Remove(simdisk.Volumes + id); err != nil {
 			return err
 		}
 		for _, name := range []string{id + simVariablesSuffix, id} { // older releases stored simulated volumes as real files

@@ -146,7 +146,7 @@ func parseWatch(in *agentpb.Watch) (w probe.Watch, err error) {
 // watchResult converts what a watch saw to its protobuf message.
 func watchResult(r probe.WatchResult) *agentpb.WatchResult {
 	out := &agentpb.WatchResult{
-		Arrived: r.Arrived, Passed: r.Passed, Delivered: r.Delivered, Translated: formatEndpoint(r.Translated), Left: r.Left, Moved: countersToProto(r.Moved),
+		Arrived: r.Arrived, Passed: r.Passed, Delivered: r.Delivered, Translated: formatEndpoint(r.Translated), Left: r.Left, Moved: countersToProto(r.Increased),
 	}
 	for _, s := range r.Seen {
 		out.Seen = append(out.Seen, &agentpb.Sighting{Link: s.Link, Out: s.Out, Source: formatEndpoint(s.Source), Destination: formatEndpoint(s.Destination)})

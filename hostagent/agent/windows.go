@@ -29,9 +29,9 @@ func windowsFeatures(a hypervisor.Accel) []string {
 type passwordCache struct{ seen sync.Map } // a cachedPassword, by instance ID
 
 // cachedPassword is the result of searching one console log for a password.
-type seenPassword struct {
-	changed time.Time // the log's modification time
-	data    string    // the encrypted password, or ""
+type cachedPassword struct {
+	logModified time.Time // the log's modification time
+	data        string    // the encrypted password, or ""
 }
 
 // password returns the encrypted administrator password that a Windows guest last printed on its console, or "". b may
@@ -42,11 +42,11 @@ func (a *Agent) password(b *agentpb.Boot) string {
 	}
 
 	stored, _ := a.passwords.seen.Load(b.InstanceId)
-	was, _ := stored.(seenPassword)
+	was, _ := stored.(cachedPassword)
 	changed := a.lastOutputTime(b.InstanceId)
 	// Trust the cache only for a log that is over a minute old. File times are coarse, so a write just after the last
 	// read may have left the time unchanged.
-	if changed.Equal(was.changed) && time.Since(changed) > time.Minute {
+	if changed.Equal(was.logModified) && time.Since(changed) > time.Minute {
 		return was.data
 	}
 
@@ -57,13 +57,13 @@ func (a *Agent) password(b *agentpb.Boot) string {
 	}
 
 	data = cmp.Or(data, was.data)
-	a.passwords.seen.Store(b.InstanceId, seenPassword{changed, data})
+	a.passwords.seen.Store(b.InstanceId, cachedPassword{changed, data})
 	return data
 }
 
 // readPassword searches an instance's real or simulated console log for the encrypted password.
 func (a *Agent) readPassword(instance string) (string, error) {
-	if a.cfg.Disk == nil {
+	if a.cfg.SimDisk == nil {
 		return console.LoggedPassword(a.executor.ConsoleLog(instance))
 	}
 	out, _, err := a.consoleOutput(instance)

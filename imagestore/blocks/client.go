@@ -144,7 +144,7 @@ func (n *Client) Close() error {
 	n.stopWatching()
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	_ = n.request(cmdDisc, 0, 0)
+	_ = n.request(cmdDisconnect, 0, 0)
 	return n.conn.Close()
 }
 

@@ -18,13 +18,13 @@ func (e serverError) Error() string {
 func (e serverError) Unwrap() error { return syscall.Errno(e) }
 
 // Put writes p to the disk at an offset. p must not exceed 32 MiB.
-func (n *Client) Put(p []byte, off int64) error { return n.change(cmdWrite, off, uint32(len(p)), p) }
+func (n *Client) Put(p []byte, off int64) error { return n.sendWrite(cmdWrite, off, uint32(len(p)), p) }
 
 // Zero makes a range read as zeros, and lets the server free its space.
 func (n *Client) Zero(off, length int64) error {
 	const step = 1 << 30 // the most bytes in one command, whose length field has only 32 bits
 	for end := off + length; off < end; off += step {
-		if err := n.change(cmdZero, off, uint32(min(end-off, step)), nil); err != nil {
+		if err := n.sendWrite(cmdZero, off, uint32(min(end-off, step)), nil); err != nil {
 			return err
 		}
 	}
@@ -32,10 +32,10 @@ func (n *Client) Zero(off, length int64) error {
 }
 
 // Flush makes all completed writes durable. QEMU also flushes the writes that arrived on other connections.
-func (n *Client) Flush() error { return n.change(cmdFlush, 0, 0, nil) }
+func (n *Client) Flush() error { return n.sendWrite(cmdFlush, 0, 0, nil) }
 
 // sendWrite sends a write, zero or flush command with its data, and waits for the reply.
-func (n *Client) change(command uint16, off int64, length uint32, data []byte) error {
+func (n *Client) sendWrite(command uint16, off int64, length uint32, data []byte) error {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 

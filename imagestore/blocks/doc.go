@@ -29,25 +29,25 @@ const (
 	optSetMeta    = 10 // select the metadata contexts that cmdStatus will report
 
 	// Types of replies to options.
-	repAck     = 1         // success; the last reply to an option
-	repInfo    = 3         // information about an export
-	repMeta    = 4         // the ID and name of one metadata context
-	errUnsup   = 1<<31 + 1 // the server does not support the option
-	errInvalid = 1<<31 + 3 // the option is malformed
-	errUnknown = 1<<31 + 6 // the export is not available
+	repAck              = 1         // success; the last reply to an option
+	repInfo             = 3         // information about an export
+	repMeta             = 4         // the ID and name of one metadata context
+	repErrUnsupported   = 1<<31 + 1 // the server does not support the option
+	repErrInvalid       = 1<<31 + 3 // the option is malformed
+	repErrUnknownExport = 1<<31 + 6 // the export is not available
 
 	// Kinds of information in a repInfo reply.
 	infoExport    = 0 // the disk's size and flags
 	infoBlockSize = 3 // the smallest, preferred and largest size of a request
 
 	// Commands that a client sends after the handshake.
-	cmdRead   = 0
-	cmdWrite  = 1
-	cmdDisc   = 2 // disconnect
-	cmdFlush  = 3 // make completed writes durable
-	cmdCache  = 5 // a hint that a range will be read soon
-	cmdZero   = 6 // fill a range with zeros
-	cmdStatus = 7 // ask which parts of a range are zeros or have changed
+	cmdRead       = 0
+	cmdWrite      = 1
+	cmdDisconnect = 2 // disconnect
+	cmdFlush      = 3 // make completed writes durable
+	cmdCache      = 5 // a hint that a range will be read soon
+	cmdZero       = 6 // fill a range with zeros
+	cmdStatus     = 7 // ask which parts of a range are zeros or have changed
 
 	flagOneExtent = 8 // in a cmdStatus request: the client wants only one extent
 

@@ -12,7 +12,7 @@ import (
 )
 
 // readAheadBytes is the size of the cache into which Restore reads a snapshot ahead of QEMU's requests.
-const restoreAhead = 80 << 20
+const readAheadBytes = 80 << 20
 
 // Restore serves a snapshot over NBD on a private socket while fill runs. line holds the snapshots of the volume. fill
 // must run a QEMU tool that copies the disk at the given URL, reading it once from start to end. If the snapshot cannot
@@ -21,7 +21,7 @@ func Restore(ctx context.Context, log *slog.Logger, line *repository.Lineage, sn
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 
-	from, err := line.Disk(ctx, snapshot, repository.NewReadOnceCache(restoreAhead))
+	from, err := line.Disk(ctx, snapshot, repository.NewReadOnceCache(readAheadBytes))
 	if err != nil {
 		return err
 	}

@@ -108,7 +108,7 @@ func (s *Server) serve(ctx context.Context, raw net.Conn) error {
 			return err
 		}
 		if disk != nil {
-			return c.transmit(disk)
+			return c.serveCommands(disk)
 		}
 	}
 }
@@ -137,7 +137,7 @@ func (s *Server) option(ctx context.Context, c *conn, opt uint32, data []byte, n
 		return d, err
 	case optInfo, optGo:
 		if len(data) < 6 || int64(be.Uint32(data))+6 > int64(len(data)) {
-			c.reply(opt, errInvalid, nil)
+			c.reply(opt, repErrInvalid, nil)
 			return nil, nil
 		}
 
@@ -145,7 +145,7 @@ func (s *Server) option(ctx context.Context, c *conn, opt uint32, data []byte, n
 		d, err := s.Open(ctx, name)
 		if err != nil {
 			s.Log.Warn("cannot serve a snapshot", "snapshot", name, "err", err)
-			c.reply(opt, errUnknown, []byte(err.Error()))
+			c.reply(opt, repErrUnknownExport, []byte(err.Error()))
 			return nil, nil
 		}
 
@@ -156,7 +156,7 @@ func (s *Server) option(ctx context.Context, c *conn, opt uint32, data []byte, n
 			return d, nil
 		}
 	default:
-		c.reply(opt, errUnsup, nil)
+		c.reply(opt, repErrUnsupported, nil)
 	}
 	return nil, nil
 }
@@ -177,7 +177,7 @@ func (c *conn) reply(opt, typ uint32, data []byte) {
 func (c *conn) replyContexts(opt uint32, data []byte, offered bool) {
 	queries, ok := parseContexts(data)
 	if !ok {
-		c.reply(opt, errInvalid, nil)
+		c.reply(opt, repErrInvalid, nil)
 		return
 	}
 
@@ -223,7 +223,7 @@ func parseContexts(b []byte) (out []string, ok bool) {
 }
 
 // serveCommands answers commands, up to eight at once, until the client disconnects.
-func (c *conn) transmit(d Disk) error {
+func (c *conn) serveCommands(d Disk) error {
 	slots := make(chan struct{}, 8)
 	var wg sync.WaitGroup
 	defer wg.Wait()
@@ -238,7 +238,7 @@ func (c *conn) transmit(d Disk) error {
 		}
 
 		flags, typ, handle, off, n := be.Uint16(h[4:]), be.Uint16(h[6:]), be.Uint64(h[8:]), int64(be.Uint64(h[16:])), be.Uint32(h[24:])
-		if typ == cmdDisc {
+		if typ == cmdDisconnect {
 			return nil
 		}
 

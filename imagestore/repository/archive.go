@@ -15,7 +15,7 @@ import (
 const archivePrefix = "bucket-"
 
 // checkArchiveFolder returns an error unless folder is a valid name for an archive folder.
-func validArchive(folder string) error {
+func checkArchiveFolder(folder string) error {
 	if checkName(folder) != nil || !strings.HasPrefix(folder, archivePrefix) {
 		return fmt.Errorf("invalid archive folder %q", folder)
 	}
@@ -25,7 +25,7 @@ func validArchive(folder string) error {
 // archivePath validates and returns the path of a blob in an archive folder. It also accepts the temporary names of
 // unfinished writes, so that those files can be deleted.
 func archivePath(folder, name string) (string, error) {
-	return folder + "/" + name, cmp.Or(validArchive(folder), checkName(strings.TrimPrefix(name, tempPrefix)))
+	return folder + "/" + name, cmp.Or(checkArchiveFolder(folder), checkName(strings.TrimPrefix(name, tempPrefix)))
 }
 
 // PutArchiveBlob durably stores a blob of a bucket's backup. sealed is its content, already encrypted.
@@ -58,7 +58,7 @@ func (r *Repository) ArchiveBlob(ctx context.Context, folder, name string) ([]by
 		if cause == nil {
 			return sealed, err
 		}
-		if err := r.reach(ctx); err != nil {
+		if err := r.checkReachable(ctx); err != nil {
 			return nil, err
 		}
 	}
@@ -68,12 +68,12 @@ func (r *Repository) ArchiveBlob(ctx context.Context, folder, name string) ([]by
 // ArchiveFolders lists the folders that hold backups of buckets.
 func (r *Repository) ArchiveFolders(ctx context.Context) ([]string, error) {
 	all, err := r.blobs.Folders(ctx)
-	return slices.DeleteFunc(all, func(folder string) bool { return validArchive(folder) != nil }), err
+	return slices.DeleteFunc(all, func(folder string) bool { return checkArchiveFolder(folder) != nil }), err
 }
 
 // ArchiveBlobs lists the names in a bucket's folder, including unfinished writes.
 func (r *Repository) ArchiveBlobs(ctx context.Context, folder string) (names []string, err error) {
-	if err := validArchive(folder); err != nil {
+	if err := checkArchiveFolder(folder); err != nil {
 		return nil, err
 	}
 
@@ -86,12 +86,12 @@ func (r *Repository) ArchiveBlobs(ctx context.Context, folder string) (names []s
 			names = append(names, path.Base(at))
 		}
 	}
-	return names, r.reach(ctx) // an unmounted repository lists nothing, so check that it is still there
+	return names, r.checkReachable(ctx) // an unmounted repository lists nothing, so check that it is still there
 }
 
 // DeleteArchiveBlobs deletes blobs from a bucket's folder. The folder disappears with its last blob.
 func (r *Repository) DeleteArchiveBlobs(ctx context.Context, folder string, names []string) (err error) {
-	if err := validArchive(folder); err != nil {
+	if err := checkArchiveFolder(folder); err != nil {
 		return err
 	}
 

@@ -22,17 +22,17 @@ type batch struct {
 	parentHashes map[int64]hash // hashes of the parent snapshot's blocks, by block number
 	ownNumber    uint16         // the number that stands for the new snapshot in the block map
 
-	leftovers map[int64][]leftover // blocks that interrupted snapshots already stored, by block number
+	leftovers map[int64][]reusableBlock // blocks that interrupted snapshots already stored, by block number
 
-	mu     sync.Mutex
-	next   int64  // the first block that no worker has taken
-	done   int64  // the highest disk offset that was reported as progress
-	hashes []byte // encoded hashes of the newly stored blocks
+	mu             sync.Mutex
+	next           int64  // the first block that no worker has taken
+	reportedOffset int64  // the highest disk offset that was reported as progress
+	hashes         []byte // encoded hashes of the newly stored blocks
 }
 
 // run stores the changed blocks, and waits until all workers and their requests have ended.
 func (b *batch) run(ctx context.Context) error {
-	workers := writers
+	workers := parallelBlocks
 	// A client has uploaded the blocks, and the workers only read them back, so I/O is the limit and not the CPU.
 	if b.uploaded != nil {
 		workers = b.window.maxLimit
@@ -105,7 +105,7 @@ func (b *batch) writeBlock(ctx context.Context, requests *errgroup.Group, i int6
 		stored, err := b.uploaded.authenticate(b.pieceNumber*b.m.Span+i, plain)
 		b.blockMap.owner[i] = b.ownNumber
 		b.stored.Add(int64(stored))
-		b.report(off)
+		b.reportProgress(off)
 		return err
 	}
 
@@ -123,7 +123,7 @@ func (b *batch) writeBlock(ctx context.Context, requests *errgroup.Group, i int6
 	case !isNew:
 		b.uploaded.markUnneeded(name)
 	case b.uploaded != nil:
-		b.stored.Add(int64(b.uploaded.stored(b.pieceNumber*b.m.Span + i)))
+		b.stored.Add(int64(b.uploaded.storedSize(b.pieceNumber*b.m.Span + i)))
 	default:
 		buf := newBuffer()
 		sealed := b.seal(name, plain, buf[:])
@@ -146,12 +146,12 @@ func (b *batch) writeBlock(ctx context.Context, requests *errgroup.Group, i int6
 			if b.Checkpoint != nil {
 				b.accepted.add(b.pieceNumber, i, h, len(sealed))
 			}
-			b.report(end)
+			b.reportProgress(end)
 			return nil
 		})
 		return nil
 	}
-	b.report(end)
+	b.reportProgress(end)
 	return nil
 }
 
@@ -182,12 +182,12 @@ func (b *batch) assignOwner(i int64, plain []byte) (h hash, isNew bool) {
 
 // reportProgress tells the Progress callback that the disk is written up to the offset end. Requests finish in any
 // order, but the reported offset never decreases.
-func (b *batch) report(end int64) {
+func (b *batch) reportProgress(end int64) {
 	if b.Progress == nil {
 		return
 	}
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.done = max(b.done, end)
-	b.Progress(b.done)
+	b.reportedOffset = max(b.reportedOffset, end)
+	b.Progress(b.reportedOffset)
 }

@@ -29,13 +29,13 @@ const bucketRequests = 256
 // Bucket stores blobs (a repository's files) as objects under a prefix in an S3-compatible bucket. It retries failed
 // requests.
 type Bucket struct {
-	client    *minio.Client // makes one attempt for each call; Bucket.retry repeats the call
-	objects   *minio.Client // for large objects: minio sends them in parts, and only it can retry a part
-	host      string        // host and port of the S3 endpoint
-	options   minio.Options // the options that client was created with
-	transport *transport
-	timing    retryTiming // how long requests are retried
-	answered  atomic.Bool // the S3 server has accepted a request, so its address and the credentials are right
+	client         *minio.Client // makes one attempt for each call; Bucket.retry repeats the call
+	retryingClient *minio.Client // for large objects: minio sends them in parts, and only it can retry a part
+	host           string        // host and port of the S3 endpoint
+	options        minio.Options // the options that client was created with
+	transport      *transport
+	timing         retryTiming // how long requests are retried
+	answered       atomic.Bool // the S3 server has accepted a request, so its address and the credentials are right
 
 	bucket            string // the bucket's name
 	prefix            string // begins every key; empty, or ending in /
@@ -105,7 +105,7 @@ func (b *Bucket) makeClients(secure bool, region string) error {
 
 	retrying := b.options
 	retrying.MaxRetries = 4
-	b.objects, err = minio.New(b.host, &retrying)
+	b.retryingClient, err = minio.New(b.host, &retrying)
 	return err
 }
 
@@ -205,7 +205,7 @@ func (b *Bucket) list(ctx context.Context, prefix, delimiter string, pageSize in
 		for page := (minio.ListBucketV2Result{IsTruncated: true}); page.IsTruncated; {
 			token := page.NextContinuationToken
 			err := b.retry(ctx, func(ctx context.Context) error {
-				pager, err := b.pager(ctx)
+				pager, err := b.listingClient(ctx)
 				if err == nil {
 					page, err = pager.ListObjectsV2(b.bucket, b.prefix+prefix, "", token, delimiter, pageSize)
 				}
@@ -230,7 +230,7 @@ func (b *Bucket) list(ctx context.Context, prefix, delimiter string, pageSize in
 
 // listingClient returns a client whose requests are canceled with ctx. It is needed because minio's call for listing a single
 // page takes no context.
-func (b *Bucket) pager(ctx context.Context) (_ *minio.Core, err error) {
+func (b *Bucket) listingClient(ctx context.Context) (_ *minio.Core, err error) {
 	o := b.options
 	o.Transport = boundTransport{ctx, b.transport}
 	if o.Region, err = b.client.GetBucketLocation(ctx, b.bucket); err != nil { // cached after the first call

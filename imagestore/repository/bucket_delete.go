@@ -66,11 +66,11 @@ func (b *Bucket) deleteVersions(ctx context.Context, objects []objectVersion) er
 		return nil
 	})
 	if ctx.Err() != nil {
-		return b.interrupted(ctx, err)
+		return b.interruptedError(ctx, err)
 	}
 
 	g, ctx := errgroup.WithContext(ctx)
-	g.SetLimit(bucketRequests / deleteBatches)
+	g.SetLimit(bucketRequests / parallelDeleteBatches)
 	for o := range left {
 		g.Go(func() error { return b.deleteOne(ctx, o) })
 	}
@@ -126,7 +126,7 @@ func (b *Bucket) purge(ctx context.Context, target string) error {
 }
 
 // errVersionsRemain stops a purge that makes no progress, because deleted versions are listed again.
-var errVersionsStay = errors.New("the object store still lists deleted versions")
+var errVersionsRemain = errors.New("the object store still lists deleted versions")
 
 // purgeMatching deletes the versions for which match is true. target is a key, or a prefix that ends in a slash.
 func (b *Bucket) purgeMatching(ctx context.Context, target string, match func(minio.ObjectInfo) bool) error {
@@ -142,7 +142,7 @@ func (b *Bucket) purgeMatching(ctx context.Context, target string, match func(mi
 		case err != nil || len(batch) == 0:
 			return err
 		case batch[0] == first:
-			return errVersionsStay
+			return errVersionsRemain
 		}
 		if err := b.deleteVersions(ctx, batch); err != nil || len(batch) < deleteBatch {
 			return err

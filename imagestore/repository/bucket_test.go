@@ -190,7 +190,7 @@ func TestBucketOutlastsTrouble(t *testing.T) {
 			s := newTestStore(t)
 			l, b := s.line(t)
 			if c.stored == 0 { // on a busy machine a good request may then be repeated too
-				b.timing.stall = 30 * time.Millisecond
+				b.timing.stallLimit = 30 * time.Millisecond
 			}
 			s.count("PUT")
 			s.set(when(firstAttempts(c.attempts), c.fault))
@@ -398,7 +398,7 @@ func TestRequestsAreParallel(t *testing.T) {
 	s.set(together(t, defaultRequests+1, blocks))
 	require.NoError(t, r.CopyTo(t.Context(), small(t, t.TempDir()).Repository))
 
-	singles := together(t, bucketRequests/deleteBatches, blocks)
+	singles := together(t, bucketRequests/parallelDeleteBatches, blocks)
 	s.set(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 		when(method("POST"), refuse(501, ""))(w, r, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { singles(w, r, next) }))
 	})

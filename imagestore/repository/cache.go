@@ -10,7 +10,7 @@ import (
 // Cache holds the most recently used blocks of snapshots, and the pieces of their block maps, which say where each
 // block is stored. Several Disks can share a cache. Its size also limits how far they read ahead.
 type Cache struct {
-	max      int64
+	maxBytes int64
 	readOnce bool // drop each block as soon as it has been read completely
 
 	mu      sync.Mutex
@@ -23,7 +23,7 @@ type Cache struct {
 // NewCache returns a cache with the given size in bytes. The most recently read block is kept even if it exceeds that
 // size.
 func NewCache(bytes int64) *Cache {
-	return &Cache{max: bytes, entries: map[string]*list.Element{}, readers: map[*Disk]time.Time{}}
+	return &Cache{maxBytes: bytes, entries: map[string]*list.Element{}, readers: map[*Disk]time.Time{}}
 }
 
 // NewReadOnceCache returns a cache for one disk that is read once from start to end. It drops each block that has
@@ -88,7 +88,7 @@ func (c *Cache) get(name string, load func() (content, error)) *cacheEntry {
 		}
 		x.bytes = loaded.size()
 		c.bytes += x.bytes
-		for c.bytes > c.max && c.recent.Back() != e {
+		for c.bytes > c.maxBytes && c.recent.Back() != e {
 			c.drop(c.recent.Back().Value.(*cacheEntry))
 		}
 	})
@@ -126,7 +126,7 @@ const readerIdle = 10 * time.Second
 // readAheadBudget returns how many bytes a disk may read ahead without evicting blocks that have not been read yet.
 func (c *Cache) readAheadBudget(d *Disk) int64 {
 	if c.readOnce {
-		return c.max * 7 / 8
+		return c.maxBytes * 7 / 8
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -134,5 +134,5 @@ func (c *Cache) readAheadBudget(d *Disk) int64 {
 	maps.DeleteFunc(c.readers, func(_ *Disk, last time.Time) bool { return time.Since(last) > readerIdle })
 	// Share less than half of the cache among the readers. For each block read ahead, the cache also holds a block that
 	// was just read, and it would evict the unread block first, because that one was loaded earlier.
-	return c.max * 3 / 8 / int64(len(c.readers))
+	return c.maxBytes * 3 / 8 / int64(len(c.readers))
 }

@@ -65,16 +65,16 @@ func (l *Lineage) Check(ctx context.Context, c CheckOptions) (CheckResult, error
 	if k.repaired.Load() {
 		err = l.blobs.Sync(ctx)
 	}
-	return CheckResult{Read: k.read.Load(), Skipped: k.skipped, Repaired: k.repaired.Load()}, err
+	return CheckResult{Read: k.bytesRead.Load(), Skipped: k.skipped, Repaired: k.repaired.Load()}, err
 }
 
 // checker holds the state of one call of Check.
 type checker struct {
 	*Lineage
-	options CheckOptions
-	m, base *Manifest    // manifests of options.Snapshot and options.Base; base may be nil
-	read    atomic.Int64 // for CheckResult.Read
-	skipped int64        // number of blocks that exist and were not read
+	options   CheckOptions
+	m, base   *Manifest    // manifests of options.Snapshot and options.Base; base may be nil
+	bytesRead atomic.Int64 // for CheckResult.Read
+	skipped   int64        // number of blocks that exist and were not read
 }
 
 // checkPiece verifies the blocks of piece p, one of the fixed-size ranges into which the manifest divides the disk. If
@@ -148,7 +148,7 @@ func (k *checker) unlisted(ctx context.Context, folder string, names []string) (
 func (k *checker) authenticate(ctx context.Context, name string) error {
 	buf := newBuffer()
 	defer buf.free()
-	z, err := k.decrypt(ctx, name, buf[:], true)
-	k.read.Add(int64(k.sealedSize(z)))
+	z, err := k.readCompressed(ctx, name, buf[:], true)
+	k.bytesRead.Add(int64(k.sealedSize(z)))
 	return err
 }

@@ -24,7 +24,7 @@ func (l *Lineage) Collect(ctx context.Context, snapshot string, heirs []string) 
 	if err := checkName(snapshot); err != nil {
 		return false, err
 	}
-	if err := l.reach(ctx); err != nil {
+	if err := l.checkReachable(ctx); err != nil {
 		return false, err
 	}
 

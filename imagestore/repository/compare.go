@@ -50,9 +50,9 @@ func Compare(ctx context.Context, first, second Side, from int64, limit int) (ou
 // sideReader looks up where a snapshot's blocks are stored. It loads the snapshot's block map one piece at a time.
 type sideReader struct {
 	Side
-	m  *Manifest // nil for an empty disk
-	p  *piece    // the loaded piece, or nil
-	at int64     // which piece p is
+	m           *Manifest // nil for an empty disk
+	p           *piece    // the loaded piece, or nil
+	pieceNumber int64     // which piece p is
 }
 
 func (s Side) open(ctx context.Context) (*sideReader, error) {
@@ -76,12 +76,12 @@ func (s *sideReader) owner(ctx context.Context, i int64) (string, error) {
 	if i >= s.blocks() {
 		return "", nil
 	}
-	if p := i / s.m.Span; s.p == nil || s.at != p {
+	if p := i / s.m.Span; s.p == nil || s.pieceNumber != p {
 		x, err := s.piece(ctx, s.Snapshot, s.m, p)
 		if err != nil {
 			return "", err
 		}
-		s.p, s.at = x, p
+		s.p, s.pieceNumber = x, p
 	}
 	if o := s.p.owner[i%s.m.Span]; o != 0 {
 		return s.p.owners[o-1], nil

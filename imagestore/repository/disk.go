@@ -50,7 +50,7 @@ func (d *Disk) block(x *piece, i int64) *cacheEntry {
 			c.buf = newBuffer()
 			c.block = c.buf[:0]
 		}
-		c.block, _, err = d.lineage.unseal(d.ctx, name, c.block, true)
+		c.block, _, err = d.lineage.readAndUnseal(d.ctx, name, c.block, true)
 		return c, err
 	})
 }

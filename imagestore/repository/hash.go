@@ -22,7 +22,7 @@ type hash struct {
 // Hashes are stored as records. A record has a block's number within its piece (a fixed-size range of the disk) in 2
 // bytes, and then the block's hash.
 const (
-	hashRecord = 2 + 16 // bytes
+	hashRecordSize = 2 + 16 // bytes
 	// gmacFlag is set in a record's block number if the hash is a GMAC. The result is higher than any real block
 	// number, so older releases, which know only HMAC-SHA256, skip the record.
 	gmacFlag = 1 << 15
@@ -94,7 +94,7 @@ func (l *Lineage) hashRecords(ctx context.Context, owner string, p int64) ([]byt
 // decodeHashes yields the number of each record's block, and its hash.
 func decodeHashes(records []byte) iter.Seq2[int64, hash] {
 	return func(yield func(int64, hash) bool) {
-		for b := records; len(b) >= hashRecord; b = b[hashRecord:] {
+		for b := records; len(b) >= hashRecordSize; b = b[hashRecordSize:] {
 			marked := binary.LittleEndian.Uint16(b)
 			if !yield(int64(marked&^gmacFlag), hash{sum: [16]byte(b[2:]), legacy: marked&gmacFlag == 0}) {
 				return

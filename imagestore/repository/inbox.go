@@ -22,7 +22,7 @@ type inbox struct {
 }
 
 // writeIfAdmitted calls write if name is inside a snapshot's folder and admit allows the change.
-func (b inbox) change(name string, write func() error) error {
+func (b inbox) writeIfAdmitted(name string, write func() error) error {
 	folder, _, inFolder := strings.Cut(name, "/")
 	if !inFolder || !isSnapshotPath(name) {
 		return fmt.Errorf("%w: %q is not part of a snapshot", ErrReadOnly, name)
@@ -35,12 +35,12 @@ func (b inbox) Put(ctx context.Context, name string, blob []byte) error {
 	if room, known := b.room(); known && room < int64(len(blob)) {
 		return fmt.Errorf("%w: the rest of %s is reserved for its host's guests", ErrFull, b.r)
 	}
-	return b.change(name, func() error { return b.r.putBlob(ctx, name, blob) })
+	return b.writeIfAdmitted(name, func() error { return b.r.putBlob(ctx, name, blob) })
 }
 
 // Delete implements Blobs.
 func (b inbox) Delete(ctx context.Context, name string) error {
-	return b.change(name, func() error { return b.r.blobs.Delete(ctx, name) })
+	return b.writeIfAdmitted(name, func() error { return b.r.blobs.Delete(ctx, name) })
 }
 
 // Room returns how many more bytes the repository accepts, or false if that is unknown.

@@ -111,18 +111,18 @@ func (p *piece) encode() []byte {
 	return b
 }
 
-var errPiece = errors.New("it is not a valid part of a manifest")
+var errInvalidPiece = errors.New("it is not a valid part of a manifest")
 
 func decodePiece(b []byte) (*piece, error) {
 	if len(b) < 2 {
-		return nil, errPiece
+		return nil, errInvalidPiece
 	}
 
 	p, n := &piece{}, int(binary.LittleEndian.Uint16(b))
 	b = b[2:]
 	for range n {
 		if len(b) < 1 || len(b) < 1+int(b[0]) {
-			return nil, errPiece
+			return nil, errInvalidPiece
 		}
 		end := 1 + int(b[0])
 		p.owners, b = append(p.owners, string(b[1:end])), b[end:]
@@ -131,7 +131,7 @@ func decodePiece(b []byte) (*piece, error) {
 	p.owner = make([]uint16, len(b)/2)
 	for i := range p.owner {
 		if p.owner[i] = binary.LittleEndian.Uint16(b[2*i:]); int(p.owner[i]) > n {
-			return nil, errPiece
+			return nil, errInvalidPiece
 		}
 	}
 	return p, nil
@@ -161,7 +161,7 @@ func (l *Lineage) manifest(ctx context.Context, snapshot string, required bool) 
 	}
 
 	name := snapshot + "/manifest"
-	b, _, err := l.unseal(ctx, name, nil, required)
+	b, _, err := l.readAndUnseal(ctx, name, nil, required)
 	if err != nil {
 		return nil, err
 	}
@@ -191,7 +191,7 @@ func (l *Lineage) piece(ctx context.Context, snapshot string, m *Manifest, p int
 	}
 	x, err := decodePiece(b)
 	if err != nil || int64(len(x.owner)) != n {
-		return nil, &DamagedError{name, errPiece}
+		return nil, &DamagedError{name, errInvalidPiece}
 	}
 	return x, nil
 }

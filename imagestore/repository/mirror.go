@@ -19,7 +19,7 @@ import (
 func (r *Repository) MirrorTo(ctx context.Context, to *Repository, folders, keep []string) error {
 	// Copy the database backups last, because they refer to the snapshots.
 	for _, some := range [][]string{folders, {statesFolder}} {
-		if err := r.CopySome(ctx, to, some); err != nil {
+		if err := r.CopyMissing(ctx, to, some); err != nil {
 			return err
 		}
 	}
@@ -46,7 +46,7 @@ func (r *Repository) MirrorTo(ctx context.Context, to *Repository, folders, keep
 
 // CopyMissing copies the blobs (files or objects) in the given folders that the repository to lacks. Nothing may still
 // be writing to the folders.
-func (r *Repository) CopySome(ctx context.Context, to *Repository, folders []string) error {
+func (r *Repository) CopyMissing(ctx context.Context, to *Repository, folders []string) error {
 	part := *r
 	part.blobs = someFolders{r.blobs, folders}
 	return part.CopyTo(ctx, to)
@@ -54,7 +54,7 @@ func (r *Repository) CopySome(ctx context.Context, to *Repository, folders []str
 
 // CopyAndVerify copies finished folders to another repository, and compares every blob there with its original. It
 // decrypts nothing, so it needs no key. A copy that differs is deleted, so that the next call copies the blob again.
-func (r *Repository) CopyFolders(ctx context.Context, to *Repository, folders []string) error {
+func (r *Repository) CopyAndVerify(ctx context.Context, to *Repository, folders []string) error {
 	var names []string
 	for _, folder := range folders {
 		if err := checkName(folder); err != nil {
@@ -70,7 +70,7 @@ func (r *Repository) CopyFolders(ctx context.Context, to *Repository, folders []
 		}
 	}
 
-	if err := r.CopySome(ctx, to, folders); err != nil {
+	if err := r.CopyMissing(ctx, to, folders); err != nil {
 		return err
 	}
 
@@ -91,20 +91,20 @@ func (r *Repository) CopyFolders(ctx context.Context, to *Repository, folders []
 		}
 		return nil
 	})
-	return cmp.Or(err, reachBoth(ctx, r, to))
+	return cmp.Or(err, checkBothReachable(ctx, r, to))
 }
 
 // Shared returns a read-only view of the repository for other hosts. It shows only the snapshots, whose blobs are
 // encrypted, and the file with the repository's ID.
-func (r *Repository) Shared() Blobs { return shared{ReadOnly(r.blobs)} }
+func (r *Repository) Shared() Blobs { return sharedView{ReadOnly(r.blobs)} }
 
 // sharedView is a view of Blobs that hides everything except snapshots and the file with the repository's ID.
-type shared struct{ Blobs }
+type sharedView struct{ Blobs }
 
 func isSnapshotPath(name string) bool { return fs.ValidPath(name) && strings.HasPrefix(name, "snap-") }
 
 // Get implements Blobs.
-func (s shared) Get(ctx context.Context, name string) ([]byte, error) {
+func (s sharedView) Get(ctx context.Context, name string) ([]byte, error) {
 	if name != markerFile && !isSnapshotPath(name) {
 		return nil, ErrNotFound
 	}
@@ -112,7 +112,7 @@ func (s shared) Get(ctx context.Context, name string) ([]byte, error) {
 }
 
 // List implements Blobs.
-func (s shared) List(ctx context.Context, folder string) iter.Seq2[string, error] {
+func (s sharedView) List(ctx context.Context, folder string) iter.Seq2[string, error] {
 	if !isSnapshotPath(folder) {
 		return func(func(string, error) bool) {}
 	}

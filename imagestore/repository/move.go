@@ -15,7 +15,7 @@ import (
 // are durable before the first manifest is written, so a snapshot that has a manifest in the copy is usable, even if it
 // shares blocks from other snapshots' folders.
 func (r *Repository) CopyTo(ctx context.Context, to *Repository) error {
-	if err := reachBoth(ctx, r, to); err != nil {
+	if err := checkBothReachable(ctx, r, to); err != nil {
 		return err
 	}
 	folders, err := r.blobs.Folders(ctx)
@@ -61,14 +61,14 @@ func (r *Repository) syncCopy(ctx context.Context, to *Repository) error {
 	if err := to.blobs.Sync(ctx); err != nil {
 		return err
 	}
-	return reachBoth(ctx, r, to)
+	return checkBothReachable(ctx, r, to)
 }
 
-func reachBoth(ctx context.Context, a, b *Repository) error {
-	if err := a.reach(ctx); err != nil {
+func checkBothReachable(ctx context.Context, a, b *Repository) error {
+	if err := a.checkReachable(ctx); err != nil {
 		return err
 	}
-	return b.reach(ctx)
+	return b.checkReachable(ctx)
 }
 
 // completeSnapshots returns the folders that have a manifest.
@@ -125,7 +125,7 @@ func (r *Repository) copyBlobs(ctx context.Context, to *Repository, names []stri
 	return forEachParallel(ctx, w, names, func(ctx context.Context, name string) error {
 		b, err := r.blobs.Get(ctx, name)
 		if errors.Is(err, ErrNotFound) {
-			if err = r.reach(ctx); err == nil { // the repository is still mounted, so try once more
+			if err = r.checkReachable(ctx); err == nil { // the repository is still mounted, so try once more
 				b, err = r.blobs.Get(ctx, name)
 			}
 		}

@@ -37,7 +37,7 @@ func ObjectsAt(location string) (Objects, error) {
 
 // OpenObject implements Objects.
 func (b *Bucket) OpenObject(ctx context.Context, name string) (io.ReadCloser, int64, error) {
-	o, err := b.objects.GetObject(ctx, b.bucket, b.prefix+name, minio.GetObjectOptions{})
+	o, err := b.retryingClient.GetObject(ctx, b.bucket, b.prefix+name, minio.GetObjectOptions{})
 	if err != nil {
 		return nil, 0, b.translateError(err)
 	}
@@ -51,12 +51,12 @@ func (b *Bucket) OpenObject(ctx context.Context, name string) (io.ReadCloser, in
 
 // WriteObject implements Objects.
 func (b *Bucket) WriteObject(ctx context.Context, name string, r io.Reader, size int64) error {
-	_, err := b.objects.PutObject(ctx, b.bucket, b.prefix+name, r, size, minio.PutObjectOptions{})
+	_, err := b.retryingClient.PutObject(ctx, b.bucket, b.prefix+name, r, size, minio.PutObjectOptions{})
 	// After cancellation the client could not abort its multipart upload, so delete the parts here.
 	if err != nil && ctx.Err() != nil {
 		late, cancel := context.WithTimeout(context.WithoutCancel(ctx), 30*time.Second)
 		defer cancel()
-		err = errors.Join(err, b.objects.RemoveIncompleteUpload(late, b.bucket, b.prefix+name))
+		err = errors.Join(err, b.retryingClient.RemoveIncompleteUpload(late, b.bucket, b.prefix+name))
 	}
 	return b.translateError(err)
 }

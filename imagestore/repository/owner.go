@@ -35,7 +35,7 @@ func (r *Repository) Owner(ctx context.Context) (string, error) {
 
 // CheckOwner returns nil if one of clouds owns the repository, and ErrForeign if another cloud does. A repository
 // without an owner is an error too, unless clouds contains "".
-func (r *Repository) OwnedBy(ctx context.Context, clouds ...string) error {
+func (r *Repository) CheckOwner(ctx context.Context, clouds ...string) error {
 	owner, err := r.Owner(ctx)
 	for _, c := range clouds {
 		if c == owner {
@@ -72,5 +72,5 @@ func (r *Repository) SetOwner(ctx context.Context, cloud, previous string) error
 	if err != nil {
 		return err
 	}
-	return r.OwnedBy(ctx, cloud)
+	return r.CheckOwner(ctx, cloud)
 }

@@ -29,11 +29,11 @@ func TestOneOfSeveralCloudsBecomesTheOwner(t *testing.T) {
 	if err := r.SetOwner(ctx, "heir", "not the owner"); !errors.Is(err, ErrForeign) {
 		t.Errorf("with a wrong predecessor: %v", err)
 	}
-	if err := errors.Join(r.SetOwner(ctx, "heir", owner), r.OwnedBy(ctx, "heir")); err != nil {
+	if err := errors.Join(r.SetOwner(ctx, "heir", owner), r.CheckOwner(ctx, "heir")); err != nil {
 		t.Error(err)
 	}
 	require.NoError(t, os.WriteFile(filepath.Join(dir, ownerFile), []byte(`{"own`), 0o600))
-	if r.OwnedBy(ctx, "heir") == nil || r.SetOwner(ctx, "heir", "") != nil {
+	if r.CheckOwner(ctx, "heir") == nil || r.SetOwner(ctx, "heir", "") != nil {
 		t.Error("a damaged owner file must name nobody, and be replaceable")
 	}
 }

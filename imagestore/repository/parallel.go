@@ -20,7 +20,7 @@ const (
 )
 
 // maxRequestsOf returns how many parallel requests a store needs to reach its full speed.
-func requestsOf(b Blobs) int {
+func maxRequestsOf(b Blobs) int {
 	if p, ok := b.(interface{ requests() int }); ok {
 		return p.requests()
 	}

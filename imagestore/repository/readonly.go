@@ -27,7 +27,7 @@ func (r readOnly) Create(context.Context, string, []byte) error { return r.refus
 func (r readOnly) Delete(context.Context, string) error { return r.refuse() }
 
 // requests returns how many parallel requests the wrapped store needs to reach its full speed.
-func (r readOnly) requests() int { return requestsOf(r.Blobs) }
+func (r readOnly) requests() int { return maxRequestsOf(r.Blobs) }
 
 // read reads a blob from the wrapped store, into buf if it fits. With uncached, it bypasses this machine's caches.
 func (r readOnly) read(ctx context.Context, name string, buf []byte, uncached bool) ([]byte, error) {

@@ -8,7 +8,7 @@ import (
 )
 
 // parallelDeleteBatches is how many batches of blobs are deleted at the same time.
-const deleteBatches = 4
+const parallelDeleteBatches = 4
 
 // Remove deletes a snapshot's whole folder. No other snapshot may refer to its blocks. Remove writes nothing, so it
 // works on a full disk.
@@ -16,7 +16,7 @@ func (r *Repository) Remove(ctx context.Context, snapshot string) error {
 	if err := checkName(snapshot); err != nil {
 		return err
 	}
-	if err := r.reach(ctx); err != nil {
+	if err := r.checkReachable(ctx); err != nil {
 		return err
 	}
 
@@ -31,14 +31,14 @@ func (r *Repository) Remove(ctx context.Context, snapshot string) error {
 	if err := r.tidy(ctx, snapshot); err != nil {
 		return err
 	}
-	return r.reach(ctx) // if the repository was unmounted meanwhile, the deletions did nothing
+	return r.checkReachable(ctx) // if the repository was unmounted meanwhile, the deletions did nothing
 }
 
 // deleteFolder deletes the blobs in a folder, except those named in keep. It starts deleting before the listing is
 // complete.
 func (r *Repository) deleteFolder(ctx context.Context, folder string, keep map[string]bool) error {
 	g, ctx := errgroup.WithContext(ctx)
-	g.SetLimit(deleteBatches)
+	g.SetLimit(parallelDeleteBatches)
 	var batch []string
 	flush := func() {
 		names := batch

@@ -7,9 +7,9 @@ import (
 
 // WithWriteCheck returns a view of the repository that calls admit before each write. If admit returns an error, the
 // write fails with that error.
-func (r *Repository) Guarded(admit func() error) *Repository {
+func (r *Repository) WithWriteCheck(admit func() error) *Repository {
 	guarded := *r
-	guarded.admit = admit
+	guarded.checkWrite = admit
 	return &guarded
 }
 
@@ -17,7 +17,7 @@ func (r *Repository) Guarded(admit func() error) *Repository {
 // blob's content, decrypted but still compressed. If both copies are damaged, it returns damage, the original error.
 func (l *Lineage) repair(ctx context.Context, name string, buf []byte, damage error) ([]byte, error) {
 	other := Lineage{Repository: l.spare, aead: l.aead}
-	compressed, err := other.decrypt(ctx, name, nil, true)
+	compressed, err := other.readCompressed(ctx, name, nil, true)
 	if isErrorType[*DamagedError](err) {
 		return nil, damage
 	} else if err != nil {
@@ -35,7 +35,7 @@ func (l *Lineage) repair(ctx context.Context, name string, buf []byte, damage er
 		return nil, err
 	}
 
-	if _, err := l.decryptOnce(ctx, name, buf); err != nil { // the spare copy is intact, so the error must not be a DamagedError
+	if _, err := l.readCompressedOnce(ctx, name, buf); err != nil { // the spare copy is intact, so the error must not be a DamagedError
 		return nil, errors.New("a repaired blob cannot be read back: " + err.Error())
 	}
 	l.repaired.Store(true)

@@ -27,12 +27,12 @@ const formatVersion = 1
 
 // Repository is a folder or an S3 bucket that stores snapshots of disks. Each of its files or objects is called a blob.
 type Repository struct {
-	ID     string  // random; two hosts that read the same ID are using the same repository
-	blobs  Blobs   // the folder or bucket
-	window *window // limits the parallel requests to blobs
-	enc    *zstd.Encoder
-	dec    *zstd.Decoder
-	admit  func() error // called before each write, which fails if it returns an error; may be nil
+	ID         string  // random; two hosts that read the same ID are using the same repository
+	blobs      Blobs   // the folder or bucket
+	window     *window // limits the parallel requests to blobs
+	enc        *zstd.Encoder
+	dec        *zstd.Decoder
+	checkWrite func() error // called before each write, which fails if it returns an error; may be nil
 
 	// block is the bytes per block. span is the blocks per piece, a range of the disk whose list of blocks is stored as
 	// one blob. Both apply to new snapshots without a parent; others use their parent's values.
@@ -74,11 +74,11 @@ func Open(ctx context.Context, blobs Blobs, known string) (*Repository, error) {
 
 	// These constructors cannot fail with constant options. Turning off entropy coding stores about a tenth more, but
 	// saves processor time that the host's guests need, in both backups and restores.
-	enc, _ := zstd.NewWriter(nil, zstd.WithEncoderLevel(zstd.SpeedFastest), zstd.WithEncoderConcurrency(writers), zstd.WithLowerEncoderMem(true),
+	enc, _ := zstd.NewWriter(nil, zstd.WithEncoderLevel(zstd.SpeedFastest), zstd.WithEncoderConcurrency(parallelBlocks), zstd.WithLowerEncoderMem(true),
 		zstd.WithNoEntropyCompression(true), zstd.WithEncoderCRC(false))
-	dec, _ := zstd.NewReader(nil, zstd.WithDecoderConcurrency(writers), zstd.WithDecoderMaxMemory(64<<20),
+	dec, _ := zstd.NewReader(nil, zstd.WithDecoderConcurrency(parallelBlocks), zstd.WithDecoderMaxMemory(64<<20),
 		zstd.IgnoreChecksum(true)) // decryption with AES-GCM already detects damaged data
-	return &Repository{ID: id, blobs: blobs, window: newWindow(requestsOf(blobs)), enc: enc, dec: dec, block: BlockSize, span: blocksPerPiece}, nil
+	return &Repository{ID: id, blobs: blobs, window: newWindow(maxRequestsOf(blobs)), enc: enc, dec: dec, block: BlockSize, span: blocksPerPiece}, nil
 }
 
 // OpenExisting opens an existing repository, and never creates one.
@@ -134,11 +134,11 @@ func readID(ctx context.Context, blobs Blobs) (string, error) {
 }
 
 // Reach checks that the repository is reachable and still has the same ID. It retries a bucket only briefly.
-func (r *Repository) Reach(ctx context.Context) error { return r.reach(WithShortRetries(ctx)) }
+func (r *Repository) Reach(ctx context.Context) error { return r.checkReachable(WithShortRetries(ctx)) }
 
 // checkReachable is like Reach, but retries a bucket for as long as any other request. It is for use within longer
 // operations.
-func (r *Repository) reach(ctx context.Context) error {
+func (r *Repository) checkReachable(ctx context.Context) error {
 	switch id, err := readID(ctx, r.blobs); {
 	case errors.Is(err, ErrNotFound):
 		return fmt.Errorf("%w: %s is empty; is it mounted?", ErrAbsent, r.blobs)

@@ -125,15 +125,15 @@ func (l *Lineage) checkpointRecords(ctx context.Context, snapshot string, p int6
 }
 
 // A reusableBlock is a durable block in the folder of an interrupted snapshot.
-type leftover struct {
+type reusableBlock struct {
 	owner string // the name of that snapshot
 	hash  hash
 }
 
 // reusableBlocks returns the durable blocks of piece p in the interrupted snapshots that w.Reuses lists, by block
 // number.
-func (w *writer) leftovers(ctx context.Context, p int64) (map[int64][]leftover, error) {
-	found := map[int64][]leftover{}
+func (w *writer) reusableBlocks(ctx context.Context, p int64) (map[int64][]reusableBlock, error) {
+	found := map[int64][]reusableBlock{}
 	for _, owner := range w.Reuses {
 		records, err := w.durableRecords(ctx, owner, p)
 		if err != nil {
@@ -152,7 +152,7 @@ func (w *writer) leftovers(ctx context.Context, p int64) (map[int64][]leftover, 
 		}
 		for i, h := range decodeHashes(records) {
 			if exists[blockName(owner, p, i)] {
-				found[i] = append(found[i], leftover{owner, h})
+				found[i] = append(found[i], reusableBlock{owner, h})
 			}
 		}
 	}
@@ -183,7 +183,7 @@ func (l *Lineage) Measure(ctx context.Context, n WriteOptions, disk Source) (dat
 		if err != nil {
 			return 0, 0, err
 		}
-		have, err := w.leftoversFor(ctx, p, todo)
+		have, err := w.reusableBlocksFor(ctx, p, todo)
 		if err != nil {
 			return 0, 0, err
 		}
@@ -203,9 +203,9 @@ func (l *Lineage) Measure(ctx context.Context, n WriteOptions, disk Source) (dat
 
 // reusableBlocksFor is like reusableBlocks, but makes no request if no block has new data. todo says how each block of
 // the piece has changed.
-func (w *writer) leftoversFor(ctx context.Context, p int64, todo []byte) (map[int64][]leftover, error) {
+func (w *writer) reusableBlocksFor(ctx context.Context, p int64, todo []byte) (map[int64][]reusableBlock, error) {
 	if !slices.Contains(todo, hasData) {
 		return nil, nil
 	}
-	return w.leftovers(ctx, p)
+	return w.reusableBlocks(ctx, p)
 }

@@ -25,13 +25,13 @@ type retryTiming struct {
 	shortTimeout time.Duration // replaces timeout until the bucket has answered once, and under WithShortRetries
 	firstPause   time.Duration // the wait before the first retry; doubles with each attempt
 	longestPause time.Duration // the limit of that doubling
-	stall        time.Duration // an attempt is abandoned when no byte moves for this long; grows after a stall
+	stallLimit   time.Duration // an attempt is abandoned when no byte moves for this long; grows after a stall
 }
 
 var defaultTiming = retryTiming{
 	timeout: 5 * time.Minute, shortTimeout: 15 * time.Second,
 	firstPause: 100 * time.Millisecond, longestPause: 5 * time.Second,
-	stall: 20 * time.Second,
+	stallLimit: 20 * time.Second,
 }
 
 // shortRetriesKey is the context key that WithShortRetries sets.
@@ -46,7 +46,7 @@ func WithShortRetries(ctx context.Context) context.Context {
 // retry repeats an idempotent request until it succeeds, fails permanently, or runs out of time. It translates the
 // error to this package's errors where possible, and includes the last failure of the store or the network.
 func (b *Bucket) retry(ctx context.Context, request func(context.Context) error) error {
-	began, stall := time.Now(), b.timing.stall
+	began, stall := time.Now(), b.timing.stallLimit
 	var last error
 	for failures := 1; ctx.Err() == nil; failures++ {
 		err := request(withStallLimit(ctx, stall))
@@ -70,13 +70,13 @@ func (b *Bucket) retry(ctx context.Context, request func(context.Context) error)
 			return fmt.Errorf("%w: %s failed for %v: %w", ErrAbsent, b.url, time.Since(began).Round(time.Second), err)
 		}
 		if errors.Is(err, errStalled) {
-			stall = min(2*stall, 4*b.timing.stall) // the link may only be slow
+			stall = min(2*stall, 4*b.timing.stallLimit) // the link may only be slow
 		}
 
 		pause := backoff.Between(b.timing.firstPause, b.timing.longestPause).After(failures)
 		backoff.Sleep(ctx, min(pause/2+rand.N(pause/2+1), left))
 	}
-	return b.interrupted(ctx, last)
+	return b.interruptedError(ctx, last)
 }
 
 // retryTimeout returns how long a request under ctx is retried.
@@ -90,7 +90,7 @@ func (b *Bucket) retryTimeout(ctx context.Context) time.Duration {
 // interruptedError returns the error for a request whose context ended. last is that request's last failure. If it is
 // nil, the latest failure of any request to the bucket is reported, so that the cause of an outage is named whichever
 // of many parallel requests returns first.
-func (b *Bucket) interrupted(ctx context.Context, last error) error {
+func (b *Bucket) interruptedError(ctx context.Context, last error) error {
 	last = cmp.Or(last, b.transport.lastFailure())
 	switch {
 	case last != nil:

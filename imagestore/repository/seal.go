@@ -12,7 +12,7 @@ import (
 // seal compresses and encrypts a blob (a file of the repository), in buf if it fits. The name is authenticated too, so
 // that one blob cannot be substituted for another.
 func (l *Lineage) seal(name string, plain, buf []byte) []byte {
-	return l.encrypt(name, l.enc.EncodeAll(plain, l.nonce(buf)))
+	return l.encrypt(name, l.enc.EncodeAll(plain, l.writeNonce(buf)))
 }
 
 // sealUncompressed is like seal, but does not compress. It wraps the data in a zstd frame of raw blocks (RFC 8878,
@@ -20,7 +20,7 @@ func (l *Lineage) seal(name string, plain, buf []byte) []byte {
 // writing a file with O_DIRECT requires.
 func (l *Lineage) sealUncompressed(name string, plain, buf []byte) []byte {
 	const header = "\x28\xb5\x2f\xfd\xa0" // zstd's magic number, and flags that say that a four-byte content size follows
-	b := binary.LittleEndian.AppendUint32(append(l.nonce(buf), header...), uint32(len(plain)))
+	b := binary.LittleEndian.AppendUint32(append(l.writeNonce(buf), header...), uint32(len(plain)))
 	for len(plain) > 0 {
 		n := min(len(plain), 128<<10)
 		head := n << 3
@@ -39,7 +39,7 @@ func (l *Lineage) sealUncompressed(name string, plain, buf []byte) []byte {
 
 // writeNonce writes a random nonce at the start of buf, and returns that part of buf. Every sealed blob begins with its
 // nonce.
-func (l *Lineage) nonce(buf []byte) []byte {
+func (l *Lineage) writeNonce(buf []byte) []byte {
 	b := append(buf[:0], make([]byte, l.aead.NonceSize())...)
 	_, _ = rand.Read(b)
 	return b
@@ -67,8 +67,8 @@ func (l *Lineage) putSealed(ctx context.Context, name string, b []byte) error {
 // putBlob stores a blob, but never writes into the mount point of a folder that was unmounted. Files there would fill
 // the host's own disk, and would be hidden from Remove once the folder is mounted again.
 func (r *Repository) putBlob(ctx context.Context, name string, b []byte) error {
-	if r.admit != nil {
-		if err := r.admit(); err != nil {
+	if r.checkWrite != nil {
+		if err := r.checkWrite(); err != nil {
 			return err
 		}
 	}
@@ -92,7 +92,7 @@ func readBlob(ctx context.Context, from Blobs, name string, buf []byte, uncached
 }
 
 // readCompressedOnce reads, decrypts and authenticates a blob, and returns its still compressed content.
-func (l *Lineage) decryptOnce(ctx context.Context, name string, buf []byte) ([]byte, error) {
+func (l *Lineage) readCompressedOnce(ctx context.Context, name string, buf []byte) ([]byte, error) {
 	b, err := readBlob(ctx, l.blobs, name, buf, l.uncached)
 	if err != nil {
 		return nil, fmt.Errorf("read %s: %w", name, err)
@@ -112,10 +112,10 @@ func (l *Lineage) decryptOnce(ctx context.Context, name string, buf []byte) ([]b
 // readCompressed is like readCompressedOnce, but distinguishes damage from an outage. A blob is damaged only if it
 // fails twice and the repository is reachable after each failure, so an intermittent mount is not mistaken for damage.
 // A missing blob counts as damaged if required is set, and returns ErrNotFound if not.
-func (l *Lineage) decrypt(ctx context.Context, name string, buf []byte, required bool) ([]byte, error) {
+func (l *Lineage) readCompressed(ctx context.Context, name string, buf []byte, required bool) ([]byte, error) {
 	var damage error
 	for range 2 {
-		z, err := l.decryptOnce(ctx, name, buf)
+		z, err := l.readCompressedOnce(ctx, name, buf)
 		switch {
 		case isErrorType[*DamagedError](err):
 			damage = err
@@ -126,7 +126,7 @@ func (l *Lineage) decrypt(ctx context.Context, name string, buf []byte, required
 		default:
 			return z, err
 		}
-		if err := l.reach(ctx); err != nil {
+		if err := l.checkReachable(ctx); err != nil {
 			return nil, err
 		}
 	}
@@ -150,10 +150,10 @@ func fileDamageErrno(err error) error {
 
 // readAndUnseal reads, decrypts and decompresses a blob, and appends its content to dst. It also returns the stored
 // size. With required, a missing blob counts as damaged.
-func (l *Lineage) unseal(ctx context.Context, name string, dst []byte, required bool) (plain []byte, stored int, err error) {
+func (l *Lineage) readAndUnseal(ctx context.Context, name string, dst []byte, required bool) (plain []byte, stored int, err error) {
 	buf := newBuffer()
 	defer buf.free()
-	z, err := l.decrypt(ctx, name, buf[:], required)
+	z, err := l.readCompressed(ctx, name, buf[:], required)
 	if err != nil {
 		return nil, 0, err
 	}
@@ -169,6 +169,6 @@ func (l *Lineage) sealedSize(compressed []byte) int {
 
 // readRequired returns the content of a blob that must exist. A missing blob is a DamagedError.
 func (l *Lineage) readRequired(ctx context.Context, name string) ([]byte, error) {
-	b, _, err := l.unseal(ctx, name, nil, true)
+	b, _, err := l.readAndUnseal(ctx, name, nil, true)
 	return b, err
 }

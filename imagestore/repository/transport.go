@@ -58,14 +58,14 @@ func (t *transport) RoundTrip(req *http.Request) (*http.Response, error) {
 		return nil, err
 	}
 
-	t.note(resp)
+	t.recordResponse(resp)
 	w.timer.Reset(limit)
-	resp.Body = &watchedBody{ReadCloser: resp.Body, watchdog: w, last: true}
+	resp.Body = &watchedBody{ReadCloser: resp.Body, watchdog: w, isResponse: true}
 	return resp, nil
 }
 
 // recordResponse updates failure and versioned from a response.
-func (t *transport) note(resp *http.Response) {
+func (t *transport) recordResponse(resp *http.Response) {
 	if temporaryStatus(resp.StatusCode) {
 		t.failure.Store(new(fmt.Errorf("the object store returned %s", resp.Status)))
 	} else {
@@ -108,8 +108,8 @@ func (w *watchdog) explain(err error) error {
 // watchedBody reports the progress of a request's or a response's body to a watchdog.
 type watchedBody struct {
 	io.ReadCloser
-	watchdog *watchdog
-	last     bool // this is the response's body, so closing it stops the watchdog
+	watchdog   *watchdog
+	isResponse bool // this is the response's body, so closing it stops the watchdog
 }
 
 // Read implements io.Reader.
@@ -126,7 +126,7 @@ func (b *watchedBody) Read(p []byte) (int, error) {
 
 // Close implements io.Closer.
 func (b *watchedBody) Close() error {
-	if b.last {
+	if b.isResponse {
 		defer b.watchdog.stop()
 	}
 	return b.ReadCloser.Close()

@@ -151,7 +151,7 @@ func (u *uploadSource) Changes(ctx context.Context, off, length int64) (out []Ex
 func (u *uploadSource) ReadAt(b []byte, off int64) (int, error) {
 	i := off / u.block
 	name := blockName(u.Snapshot, i/u.span, i%u.span)
-	plain, stored, err := u.unseal(u.ctx, name, b[:0], false)
+	plain, stored, err := u.readAndUnseal(u.ctx, name, b[:0], false)
 	if err != nil {
 		return 0, err
 	}
@@ -172,7 +172,7 @@ func (u *uploadSource) needsContent() bool {
 func (u *uploadSource) authenticate(i int64, buf []byte) (int, error) {
 	size := int(u.block) + pageSize
 	if !u.SameProcess {
-		z, err := u.decrypt(u.ctx, blockName(u.Snapshot, i/u.span, i%u.span), buf, false)
+		z, err := u.readCompressed(u.ctx, blockName(u.Snapshot, i/u.span, i%u.span), buf, false)
 		if err != nil {
 			return 0, err
 		}
@@ -208,7 +208,7 @@ func (u *uploadSource) check() error {
 }
 
 // storedSize returns the stored size of block i, which ReadAt has read. It returns 0 if u is nil.
-func (u *uploadSource) stored(i int64) int {
+func (u *uploadSource) storedSize(i int64) int {
 	if u == nil {
 		return 0
 	}

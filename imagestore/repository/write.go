@@ -11,7 +11,7 @@ import (
 )
 
 // parallelBlocks is how many blocks of a snapshot are read and compressed at once.
-const writers = 4
+const parallelBlocks = 4
 
 // WriteOptions describes a snapshot to write.
 type WriteOptions struct {
@@ -49,7 +49,7 @@ func (l *Lineage) Write(ctx context.Context, n WriteOptions, disk Source) (*Mani
 	if err := m.check(); err != nil {
 		return nil, fmt.Errorf("a disk of %d bytes: %w", n.Size, err)
 	}
-	if err := l.reach(ctx); err != nil {
+	if err := l.checkReachable(ctx); err != nil {
 		return nil, err
 	}
 
@@ -77,7 +77,7 @@ func (w *writer) writePieces(ctx context.Context) error {
 	m, owners := w.m, map[string]bool{}
 	m.Pieces = make([]byte, (m.pieces()+7)/8)
 	for p := range m.pieces() {
-		x, err := w.piece(ctx, p)
+		x, err := w.writePiece(ctx, p)
 		if err != nil {
 			return err
 		}
@@ -131,7 +131,7 @@ func (w *writer) finish(ctx context.Context) error {
 	if err := w.blobs.Sync(ctx); err != nil {
 		return err
 	}
-	if err := w.reach(ctx); err != nil { // if the folder was unmounted meanwhile, the blocks went elsewhere
+	if err := w.checkReachable(ctx); err != nil { // if the folder was unmounted meanwhile, the blocks went elsewhere
 		return err
 	}
 	if _, err := w.put(ctx, w.Snapshot+"/manifest", b); err != nil {
@@ -173,7 +173,7 @@ func (w *writer) classifyBlocks(ctx context.Context, p, blocks int64) ([]byte, e
 
 // writePiece stores the changed blocks of piece p and their hashes. It returns the piece's block map, which starts as a
 // copy of the parent's.
-func (w *writer) piece(ctx context.Context, p int64) (*piece, error) {
+func (w *writer) writePiece(ctx context.Context, p int64) (*piece, error) {
 	blocks := min(w.m.Span, w.m.blocks()-p*w.m.Span)
 	x := &piece{owner: make([]uint16, blocks)}
 	if w.parent != nil && p < w.parent.pieces() {
@@ -200,7 +200,7 @@ func (w *writer) piece(ctx context.Context, p int64) (*piece, error) {
 		return x, nil
 	}
 	b := &batch{writer: w, pieceNumber: p, blockMap: x, changes: todo, parentHashes: known, ownNumber: x.ownerNumber(w.Snapshot)}
-	if b.leftovers, err = w.leftoversFor(ctx, p, todo); err != nil {
+	if b.leftovers, err = w.reusableBlocksFor(ctx, p, todo); err != nil {
 		return nil, err
 	}
 	if err := b.run(ctx); err != nil {

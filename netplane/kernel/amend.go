@@ -77,7 +77,7 @@ func (k *Kernel) Amend(ctx context.Context, was, is plan.Desired) error {
 
 // canAmend reports whether the kernel's state is known, and the two plans differ only in ways that Amend supports.
 func (k *Kernel) canAmend(was, is plan.Desired) bool {
-	if !k.inSync || is.Prefix != k.cfg.Prefix || !plan.SameShape(was, is) || !sameHostSetup(was.Host, is.Host) {
+	if !k.inSync || is.Prefix != k.cfg.Prefix || !plan.CanApplyDelta(was, is) || !sameHostSetup(was.Host, is.Host) {
 		return false
 	}
 	for i, n := range is.Namespaces {

@@ -24,7 +24,7 @@ func (k *Kernel) Apply(ctx context.Context, d plan.Desired) error {
 	}
 	defer done()
 
-	return errors.Join(k.applyAll(ctx, d), k.endRevoked(), k.rejectedRulesError())
+	return errors.Join(k.applyAll(ctx, d), k.endRevokedLocked(), k.rejectedRulesError())
 }
 
 // beginApply records the new plan and opens the host's network namespace. The caller must call done afterwards.
@@ -60,7 +60,7 @@ func (k *Kernel) applyAll(ctx context.Context, d plan.Desired) error {
 				errs = append(errs, fmt.Errorf("%s: %w", n.Name, err))
 			}
 		}
-		rest = append(rest, k.applyHostLinks(ctx, d.Host), k.applyPeers(d), k.applyServiceNamespaces(ctx, d))
+		rest = append(rest, k.applyHostLinks(ctx, d.Host), k.applyPeerings(d), k.applyServiceNamespaces(ctx, d))
 	}
 
 	err := errors.Join(append(rest, k.removeOrphans(d))...)
@@ -146,7 +146,7 @@ func (k *Kernel) applyServiceNamespaces(ctx context.Context, d plan.Desired) err
 // applyServiceNamespace sets up the network namespace of one NAT gateway, load balancer or VPC endpoint. It writes the
 // firewall rules before it connects the namespace to its VPC. It does nothing until that VPC has been applied.
 func (k *Kernel) applyServiceNamespace(ctx context.Context, b plan.ServiceNamespace) error {
-	i := slices.IndexFunc(k.desired.Namespaces, func(n plan.Namespace) bool { return n.Name == b.VPC })
+	i := slices.IndexFunc(k.desired.Namespaces, func(n plan.Namespace) bool { return n.Name == b.VPCNamespace })
 	if i < 0 {
 		return nil
 	}

@@ -131,7 +131,7 @@ func (s *balancedSite) runNode(farSeesClient bool) {
 			InNamespace:    func(fn func() error) error { return k.InServiceNamespace(eni, fn) },
 			SetKernelRules: func(spread plan.BalancerRules) error { return k.SetBalancerRules(ctx, eni, spread) },
 			Report:         func(status *agentpb.NodeStatus) { reports <- status.Failure }, Measured: s.measured,
-			KernelCounters: func() (plan.BalancerCounters, error) { return k.Forwarded(ctx, eni) },
+			KernelCounters: func() (plan.BalancerCounters, error) { return k.BalancerCounters(ctx, eni) },
 		}))
 	})
 	if failure := <-reports; failure != "" {

@@ -214,9 +214,9 @@ func peerChanges(have []wgtypes.Peer, want map[wgtypes.Key]wgtypes.PeerConfig) (
 
 // EncryptionState is what the host's WireGuard devices report.
 type EncryptionState struct {
-	Keys      map[int64]plan.PeerKey // this host's public keys and ports, by generation
-	Silent    []string               // the IDs of the hosts that have not completed a handshake with the generation that is being tested
-	Userspace bool                   // a device is run by wireguard-go instead of the kernel
+	Keys       map[int64]plan.PeerKey // this host's public keys and ports, by generation
+	Unanswered []string               // the IDs of the hosts that have not completed a handshake with the generation that is being tested
+	Userspace  bool                   // a device is run by wireguard-go instead of the kernel
 }
 
 // EncryptionState reads the state of the WireGuard devices for the key generations in e. A device that is missing or
@@ -244,7 +244,7 @@ func (k *Kernel) EncryptionState(e plan.Encryption) (EncryptionState, error) {
 
 	for _, p := range e.Peers {
 		if e.Probe != 0 && !heard[p.Keys[e.Probe].Public] {
-			state.Silent = append(state.Silent, p.ID)
+			state.Unanswered = append(state.Unanswered, p.ID)
 		}
 	}
 	return state, nil

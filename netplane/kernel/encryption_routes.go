@@ -57,7 +57,7 @@ type tunnelRoute struct {
 
 // tunnelTable returns the number of the routing table for encrypted tunnels. It is derived from the prefix of Mica's
 // device names, so two installations on one machine have different tables.
-func (k *Kernel) tunnelTable() int { return k.routePriority() }
+func (k *Kernel) tunnelTable() int { return k.unreachableMetric() }
 
 // applyTunnelRoutes makes the routes in tunnelTable match want.
 func (k *Kernel) applyTunnelRoutes(want map[tunnelRoute]bool) error {

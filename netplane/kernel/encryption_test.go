@@ -41,7 +41,7 @@ func (l *encryptedLab) take(w *world, e plan.Encryption) (silent []string) {
 		w.update()
 		state, err := w.k.EncryptionState(l.input(w, e))
 		require.NoError(l.t, err)
-		l.keys[w], silent = state.Keys, state.Silent
+		l.keys[w], silent = state.Keys, state.Unanswered
 	})
 	return silent
 }

@@ -17,9 +17,9 @@ import (
 type FilterChain struct {
 	Family, Table, Name string // in the notation of the nft command
 	Hook                string // the packets that it sees: "forward" or "input"
-	Closed              bool   // the chain drops every packet that none of its rules accepts
+	DropsByDefault      bool   // the chain drops every packet that none of its rules accepts
 	Empty               bool   // it has no rules
-	Ours                bool   // the chain drops by default, but its table has rules that name Mica's network devices
+	MentionsMicaLinks   bool   // the chain drops by default, but its table has rules that name Mica's network devices
 }
 
 // String names the chain as nft does.
@@ -52,17 +52,17 @@ func FilterChains(prefix string) ([]FilterChain, error) {
 
 		f := FilterChain{
 			Family: families[chain.Table.Family], Table: chain.Table.Name, Name: chain.Name, Hook: filterHooks[*chain.Hooknum],
-			Closed: chain.Policy != nil && *chain.Policy == nftables.ChainPolicyDrop,
+			DropsByDefault: chain.Policy != nil && *chain.Policy == nftables.ChainPolicyDrop,
 		}
 		rules, err := c.GetRules(chain.Table, chain)
 		if err != nil {
 			return nil, fmt.Errorf("read %s: %w", f, err)
 		}
 		f.Empty = len(rules) == 0
-		f.Closed = f.Closed || (!f.Empty && dropsAll(rules[len(rules)-1]))
+		f.DropsByDefault = f.DropsByDefault || (!f.Empty && dropsAll(rules[len(rules)-1]))
 
 		for _, other := range chains { // a rule for Mica's devices may be in any chain that this chain calls
-			if f.Ours || !f.Closed || other.Table.Name != chain.Table.Name || other.Table.Family != chain.Table.Family {
+			if f.MentionsMicaLinks || !f.DropsByDefault || other.Table.Name != chain.Table.Name || other.Table.Family != chain.Table.Family {
 				continue
 			}
 			// Only iptables' FORWARD and INPUT chains jump to Mica's own chains, so ignore those for any other chain.
@@ -72,7 +72,7 @@ func FilterChains(prefix string) ([]FilterChain, error) {
 			if rules, err = c.GetRules(other.Table, other); err != nil {
 				return nil, fmt.Errorf("read %s: %w", f, err)
 			}
-			f.Ours = slices.ContainsFunc(rules, func(r *nftables.Rule) bool { return matchesMicaLinks(r, prefix) })
+			f.MentionsMicaLinks = slices.ContainsFunc(rules, func(r *nftables.Rule) bool { return matchesMicaLinks(r, prefix) })
 		}
 
 		out = append(out, f)
@@ -104,7 +104,7 @@ func matchesMicaLinks(r *nftables.Rule, prefix string) bool {
 		case *expr.Meta:
 			link = e.Key == expr.MetaKeyIIFNAME || e.Key == expr.MetaKeyOIFNAME
 		case *expr.Cmp:
-			if link && e.Op == expr.CmpOpEq && bytes.HasPrefix(e.Data, []byte(plan.GatewayPattern(prefix))) {
+			if link && e.Op == expr.CmpOpEq && bytes.HasPrefix(e.Data, []byte(plan.GatewayNamePrefix(prefix))) {
 				return true
 			}
 		}

@@ -28,11 +28,11 @@ func TestFilterChains(t *testing.T) {
 		want   kernel.FilterChain
 	}{
 		{"open", nil, nil, nil, kernel.FilterChain{Empty: true}},
-		{"drops by policy", &drop, [][]expr.Any{link("eth0", accept)}, nil, kernel.FilterChain{Closed: true}},
-		{"rejects at its end, as firewalld", nil, [][]expr.Any{link("eth0", accept), {&expr.Counter{}, refuse}}, nil, kernel.FilterChain{Closed: true}},
+		{"drops by policy", &drop, [][]expr.Any{link("eth0", accept)}, nil, kernel.FilterChain{DropsByDefault: true}},
+		{"rejects at its end, as firewalld", nil, [][]expr.Any{link("eth0", accept), {&expr.Counter{}, refuse}}, nil, kernel.FilterChain{DropsByDefault: true}},
 		{"drops what is of one link", nil, [][]expr.Any{link("eth0", &expr.Verdict{Kind: expr.VerdictDrop})}, nil, kernel.FilterChain{}},
-		{"lets our links pass", &drop, [][]expr.Any{link("mica-", accept)}, nil, kernel.FilterChain{Closed: true, Ours: true}},
-		{"lets our links pass in another chain", &drop, nil, [][]expr.Any{link("mica-", accept)}, kernel.FilterChain{Closed: true, Empty: true, Ours: true}},
+		{"lets our links pass", &drop, [][]expr.Any{link("mica-", accept)}, nil, kernel.FilterChain{DropsByDefault: true, MentionsMicaLinks: true}},
+		{"lets our links pass in another chain", &drop, nil, [][]expr.Any{link("mica-", accept)}, kernel.FilterChain{DropsByDefault: true, Empty: true, MentionsMicaLinks: true}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			onThread(t, func() {

@@ -57,7 +57,7 @@ func (k *Kernel) applyResponder(namespace string, g *plan.Guard6) error {
 			if err != nil {
 				return fmt.Errorf("bridge %s: %w", name, err)
 			}
-			t.chains = append(t.chains, responderChain(name, bridge.Attrs().Index, g.Router))
+			t.chains = append(t.chains, responderChain(name, bridge.Attrs().Index, g.RouterMAC))
 		}
 	}
 	return k.applyNFTables(namespace, t)
@@ -74,16 +74,16 @@ func addressCheckTable(g *plan.Guard6) nftTable {
 	}
 
 	addresses, prefixes, unchecked := map[string]bool{}, map[string]bool{}, map[string]bool{}
-	for _, o := range g.Owners {
-		key := portKey(o.Port) + string(o.Prefix.Addr().AsSlice())
+	for _, o := range g.PortAddresses {
+		key := deviceKey(o.Port) + string(o.Prefix.Addr().AsSlice())
 		if o.Prefix.IsSingleIP() {
 			addresses[key] = true
 		} else {
 			prefixes[key] = true
 		}
 	}
-	for _, port := range g.Unchecked {
-		unchecked[portKey(port)] = true
+	for _, port := range g.UncheckedPorts {
+		unchecked[deviceKey(port)] = true
 	}
 
 	pair := nftables.MustConcatSetType(nftables.TypeIFName, nftables.TypeIP6Addr)
@@ -92,10 +92,10 @@ func addressCheckTable(g *plan.Guard6) nftTable {
 	const priority = -200 // lower runs first: after ebtables' nat table, before br_netfilter
 	accept, drop := verdict(expr.VerdictAccept, ""), verdict(expr.VerdictDrop, "")
 	linkLocal := addressIn(atSource6, netip.MustParsePrefix("fe80::/10"))
-	notToRouter := []expr.Any{load(1, expr.PayloadBaseLLHeader, 0, 6), &expr.Cmp{Op: expr.CmpOpNeq, Register: 1, Data: g.Router}}
+	notToRouter := []expr.Any{load(1, expr.PayloadBaseLLHeader, 0, 6), &expr.Cmp{Op: expr.CmpOpNeq, Register: 1, Data: g.RouterMAC}}
 	t.chains = []nftChain{
 		{name: "prerouting", hook: nftables.ChainHookPrerouting, priority: priority, rules: []nftRule{
-			rule("IPv6 from "+g.Taps+"*", isIPv6(), portHasPrefix(expr.MetaKeyIIFNAME, g.Taps), verdict(expr.VerdictGoto, "source")),
+			rule("IPv6 from "+g.TapPrefix+"*", isIPv6(), deviceHasPrefix(expr.MetaKeyIIFNAME, g.TapPrefix), verdict(expr.VerdictGoto, "source")),
 		}},
 		{name: "discovery", rules: []nftRule{
 			rule("neighbour solicitation", isICMPv6(neighbourSolicitation), accept),
@@ -107,22 +107,22 @@ func addressCheckTable(g *plan.Guard6) nftTable {
 		{name: "source", rules: []nftRule{
 			// A frame that is not for the router's MAC may only be one that the discovery chain accepts. Drop the rest
 			// here, because br_netfilter would create a conntrack entry before any ip6tables rule saw the frame.
-			rule("not to "+g.Router.String(), notToRouter, verdict(expr.VerdictGoto, "discovery")),
-			rule("own address", portOwnsAddress(expr.MetaKeyIIFNAME, atSource6, setAddresses), accept),
-			rule("own prefix", portOwnsAddress(expr.MetaKeyIIFNAME, atSource6, setPrefixes), accept),
+			rule("not to "+g.RouterMAC.String(), notToRouter, verdict(expr.VerdictGoto, "discovery")),
+			rule("own address", deviceOwnsAddress(expr.MetaKeyIIFNAME, atSource6, setAddresses), accept),
+			rule("own prefix", deviceOwnsAddress(expr.MetaKeyIIFNAME, atSource6, setPrefixes), accept),
 			rule("link-local", linkLocal, verdict(expr.VerdictGoto, "discovery")),
 			rule("services identify callers by address", addressIn(atDestination6, plan.Services6), drop),
-			rule("no source check", portIn(expr.MetaKeyIIFNAME, setUnchecked), accept),
+			rule("no source check", deviceIn(expr.MetaKeyIIFNAME, setUnchecked), accept),
 			rule("forged", drop),
 		}},
 		{name: "forward", hook: nftables.ChainHookForward, priority: priority, rules: []nftRule{
-			rule("IPv6 from tunnels", isIPv6(), portHasPrefix(expr.MetaKeyIIFNAME, "vx-"), verdict(expr.VerdictGoto, "destination")),
+			rule("IPv6 from tunnels", isIPv6(), deviceHasPrefix(expr.MetaKeyIIFNAME, "vx-"), verdict(expr.VerdictGoto, "destination")),
 			rule("other IPv6 must be routed", isIPv6(), drop),
 		}},
 		{name: "destination", rules: []nftRule{
-			rule("own address", portOwnsAddress(expr.MetaKeyOIFNAME, atDestination6, setAddresses), accept),
-			rule("own prefix", portOwnsAddress(expr.MetaKeyOIFNAME, atDestination6, setPrefixes), accept),
-			rule("no destination check", portIn(expr.MetaKeyOIFNAME, setUnchecked), accept),
+			rule("own address", deviceOwnsAddress(expr.MetaKeyOIFNAME, atDestination6, setAddresses), accept),
+			rule("own prefix", deviceOwnsAddress(expr.MetaKeyOIFNAME, atDestination6, setPrefixes), accept),
+			rule("no destination check", deviceIn(expr.MetaKeyOIFNAME, setUnchecked), accept),
 			rule("misdirected", drop),
 		}},
 	}
@@ -278,19 +278,19 @@ func addressIn(offset uint32, p netip.Prefix) []expr.Any {
 }
 
 // deviceHasPrefix matches if the name of the incoming or outgoing device begins with prefix.
-func portHasPrefix(port expr.MetaKey, prefix string) []expr.Any {
-	return []expr.Any{&expr.Meta{Key: port, Register: 1}, equals([]byte(prefix))}
+func deviceHasPrefix(device expr.MetaKey, prefix string) []expr.Any {
+	return []expr.Any{&expr.Meta{Key: device, Register: 1}, equals([]byte(prefix))}
 }
 
 // deviceIn matches if the name of the incoming or outgoing device is in a set.
-func portIn(port expr.MetaKey, set string) []expr.Any {
-	return []expr.Any{&expr.Meta{Key: port, Register: 1}, &expr.Lookup{SourceRegister: 1, SetName: set}}
+func deviceIn(device expr.MetaKey, set string) []expr.Any {
+	return []expr.Any{&expr.Meta{Key: device, Register: 1}, &expr.Lookup{SourceRegister: 1, SetName: set}}
 }
 
 // deviceOwnsAddress matches if the incoming or outgoing device and the address at a header offset are a pair in set,
 // which is setAddresses or setPrefixes.
-func portOwnsAddress(port expr.MetaKey, offset uint32, set string) []expr.Any {
-	out := []expr.Any{&expr.Meta{Key: port, Register: 1}, load(2, expr.PayloadBaseNetworkHeader, offset, 16)}
+func deviceOwnsAddress(device expr.MetaKey, offset uint32, set string) []expr.Any {
+	out := []expr.Any{&expr.Meta{Key: device, Register: 1}, load(2, expr.PayloadBaseNetworkHeader, offset, 16)}
 	if set == setPrefixes {
 		out = append(out, maskPrefix(2, plan.DelegatedBits))
 	}
@@ -298,7 +298,7 @@ func portOwnsAddress(port expr.MetaKey, offset uint32, set string) []expr.Any {
 }
 
 // deviceKey pads a device's name with zero bytes, as nftables stores it.
-func portKey(name string) string {
+func deviceKey(name string) string {
 	var key [unix.IFNAMSIZ]byte
 	copy(key[:], name)
 	return string(key[:])

@@ -22,7 +22,7 @@ func GuestRoutes(prefix string) (out []netip.Prefix, err error) {
 
 	gateways := map[int]bool{}
 	for _, l := range links {
-		gateways[l.Attrs().Index] = l.Type() == "veth" && strings.HasPrefix(l.Attrs().Name, plan.GatewayPattern(prefix))
+		gateways[l.Attrs().Index] = l.Type() == "veth" && strings.HasPrefix(l.Attrs().Name, plan.GatewayNamePrefix(prefix))
 	}
 
 	for _, family := range []int{netlink.FAMILY_V4, netlink.FAMILY_V6} {

@@ -210,7 +210,7 @@ func socketOwner(inode string) Owner {
 			o.uid = int(info.Sys().(*syscall.Stat_t).Uid)
 		}
 		b, _ := os.ReadFile(filepath.Join(dir, "cmdline")) // empty if the process has just exited
-		o.Command = publicCommand(strings.Split(string(b), "\x00"))
+		o.Command = commandWithoutSecrets(strings.Split(string(b), "\x00"))
 		return o
 	}
 	return Owner{}
@@ -219,7 +219,7 @@ func socketOwner(inode string) Owner {
 // commandWithoutSecrets returns a command line with only the program, the subcommand, and the flags that identify the
 // installation. Other flags can contain keys, tokens and passwords, and the result goes into errors and support
 // bundles.
-func publicCommand(args []string) string {
+func commandWithoutSecrets(args []string) string {
 	var shown []string
 	for n, arg := range args {
 		name, _, hasValue := strings.Cut(arg, "=")

@@ -119,7 +119,7 @@ func testIPv6() error {
 		if err := unix.Unshare(unix.CLONE_NEWNET); err != nil {
 			return fmt.Errorf("create a network namespace: %w", err)
 		}
-		return tryIPv6(ctx, d.Namespaces[0])
+		return writeIPv6Objects(ctx, d.Namespaces[0])
 	})
 	if err != nil {
 		return errors.Join(err, ctx.Err())
@@ -129,7 +129,7 @@ func testIPv6() error {
 
 // writeIPv6Objects writes the ipsets, IPv6 firewall rules and routing rules of n into the calling thread's namespace,
 // and returns the first failure.
-func tryIPv6(ctx context.Context, n plan.Namespace) error {
+func writeIPv6Objects(ctx context.Context, n plan.Namespace) error {
 	// Set legacyIPTables, so that an ip6tables-restore with the old backend waits for its global lock instead of
 	// failing. The new backend ignores the option to wait.
 	k := &Kernel{legacyIPTables: true, log: slog.New(slog.DiscardHandler), tables: map[string]*tableState{}}

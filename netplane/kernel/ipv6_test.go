@@ -381,7 +381,7 @@ func TestIPv6CountsAgainstTheRate(t *testing.T) {
 	require.NoError(t, err)
 	_, err = io.ReadFull(c, data)
 	require.NoError(t, err)
-	for _, device := range []string{plan.TapName(w.host.Prefix, a.iface.ID), plan.RateName(a.iface.ID)} {
+	for _, device := range []string{plan.TapName(w.host.Prefix, a.iface.ID), plan.SendLimiterName(a.iface.ID)} {
 		var sent int
 		_, stats, _ := strings.Cut(w.sh(v.ID, "tc", "-s", "qdisc", "show", "dev", device, "root"), "Sent ")
 		if _, err := fmt.Sscan(stats, &sent); err != nil || sent < len(data) {

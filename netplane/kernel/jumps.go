@@ -44,7 +44,7 @@ type misplacedJump struct {
 	copies int // how many times the jump is in its chain
 }
 
-func (c jumpChanges) none() bool { return len(c.obsolete)+len(c.missing)+len(c.misplaced) == 0 }
+func (c jumpChanges) isEmpty() bool { return len(c.obsolete)+len(c.missing)+len(c.misplaced) == 0 }
 
 // diffJumps compares the planned jumps in r with the host's rules in read. It returns the changes that put each of
 // Mica's jumps before all rules of other programs, so that no rule of Docker or firewalld can accept or drop a guest's
@@ -84,7 +84,7 @@ func diffJumps(r plan.HostNamespace, read savedTables) jumpChanges {
 
 // moveCommands returns the input for iptables-restore that moves a table's misplaced jumps to the front, and the names
 // of those jumps. A move must be one transaction: between a separate delete and insert, guests could reach the host.
-func (c jumpChanges) moves(table string) (input string, names []string) {
+func (c jumpChanges) moveCommands(table string) (input string, names []string) {
 	for _, j := range c.misplaced {
 		if j.Table == table {
 			input += strings.Repeat(fmt.Sprintf("-D %s -j %s\n", j.Chain, j.To), j.copies) + fmt.Sprintf("-I %s 1 -j %s\n", j.Chain, j.To)

@@ -105,7 +105,7 @@ var (
 const defaultStateDir = "/run/mica"
 
 // requiredPrograms lists the commands that Apply runs. Debian's packages iptables and ebtables provide them.
-var programs = []string{"iptables", "iptables-save", "iptables-restore", "ebtables-save", "ebtables-restore"}
+var requiredPrograms = []string{"iptables", "iptables-save", "iptables-restore", "ebtables-save", "ebtables-restore"}
 
 // New returns a Kernel. It checks that the required programs exist, and loads the kernel modules.
 func New(cfg Config) (*Kernel, error) {
@@ -118,7 +118,7 @@ func New(cfg Config) (*Kernel, error) {
 	}
 	k.loadRemovedRules()
 
-	for _, p := range programs {
+	for _, p := range requiredPrograms {
 		if _, err := exec.LookPath(p); err != nil {
 			return nil, fmt.Errorf("%w: install the iptables and ebtables packages", err)
 		}
@@ -210,7 +210,7 @@ func (k *Kernel) runStep(what string, fn func() error) error {
 // it would empty the whole table.
 func (k *Kernel) restoreArgs() []string {
 	if k.legacyIPTables {
-		return []string{"--noflush", "--wait", strconv.Itoa(lockWait)}
+		return []string{"--noflush", "--wait", strconv.Itoa(lockWaitSeconds)}
 	}
 	return []string{"--noflush"}
 }

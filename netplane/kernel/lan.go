@@ -29,7 +29,7 @@ type lanState struct {
 
 // lanLinkName matches the names of the bridges, macvlans, veths and VLAN devices that Mica creates in the LAN
 // namespace.
-var lanLinks = regexp.MustCompile(`^((br|mv|ve)-[0-9a-f]{11}|vl[0-9a-f]+\.[0-9]+)$`)
+var lanLinkName = regexp.MustCompile(`^((br|mv|ve)-[0-9a-f]{11}|vl[0-9a-f]+\.[0-9]+)$`)
 
 // lanPortFlags keep a bridge from learning which MAC is behind which of its two devices, so that it passes every frame
 // from one device to the other.
@@ -123,10 +123,10 @@ func (k *Kernel) removeLANLinks(n plan.LANNamespace) (taps int, err error) {
 
 	for _, link := range links {
 		name := link.Attrs().Name
-		if !lanLinks.MatchString(name) && !k.isTapName(name) {
+		if !lanLinkName.MatchString(name) && !k.isTapName(name) {
 			continue
 		}
-		if !wantedLANLink(n, link, links) {
+		if !isWantedLANLink(n, link, links) {
 			// ENODEV is expected: deleting a VLAN device earlier in this loop also deleted its macvlans.
 			if err := k.removeLink(link, n.Name); err != nil && !errors.Is(err, unix.ENODEV) {
 				return 0, err
@@ -143,7 +143,7 @@ func (k *Kernel) removeLANLinks(n plan.LANNamespace) (taps int, err error) {
 
 // isWantedLANLink reports whether a device in the LAN namespace matches the plan. A macvlan must also have the planned
 // parent device and MAC. all lists the namespace's devices.
-func wantedLANLink(n plan.LANNamespace, link netlink.Link, all []netlink.Link) bool {
+func isWantedLANLink(n plan.LANNamespace, link netlink.Link, all []netlink.Link) bool {
 	a := link.Attrs()
 	if slices.ContainsFunc(n.VLANs, func(v plan.VLANLink) bool { return v.Name == a.Name }) {
 		return true // the name encodes the parent and the VLAN ID, so both match
@@ -157,7 +157,7 @@ func wantedLANLink(n plan.LANNamespace, link netlink.Link, all []netlink.Link) b
 			return true // even on the wrong host bridge: createUplink corrects that
 		case p.VLAN == "":
 			// A NetNsID of 0 or more means that the parent is in another namespace.
-			return a.NetNsID >= 0 && a.ParentIndex == lowestDevice(p.Device) && bytes.Equal(a.HardwareAddr, p.MAC)
+			return a.NetNsID >= 0 && a.ParentIndex == macvlanParent(p.Device) && bytes.Equal(a.HardwareAddr, p.MAC)
 		}
 		isParent := func(l netlink.Link) bool { return l.Attrs().Name == p.VLAN && l.Attrs().Index == a.ParentIndex }
 		return a.NetNsID < 0 && slices.ContainsFunc(all, isParent) && bytes.Equal(a.HardwareAddr, p.MAC)
@@ -166,11 +166,11 @@ func wantedLANLink(n plan.LANNamespace, link netlink.Link, all []netlink.Link) b
 
 // macvlanParent returns the index that the kernel reports as the parent of a macvlan that is created on device. If
 // device is itself a macvlan, the kernel uses the physical device below it.
-func lowestDevice(device plan.HostLink) int {
+func macvlanParent(device plan.HostLink) int {
 	if device.Kind != plan.KindMacvlan {
 		return device.Index
 	}
-	return device.Lower
+	return device.ParentInAnyNamespace
 }
 
 // hasLink reports whether a namespace has a device.
@@ -372,12 +372,12 @@ func (k *Kernel) applyLANAccept(ctx context.Context, wanted bool) error {
 		}
 		k.counts.Execs++
 		_, err := withIPTables(ctx, func(*iptables.IPTables) (any, error) {
-			ipt, err := iptables.New(iptables.IPFamily(protocol), iptables.Timeout(lockWait))
+			ipt, err := iptables.New(iptables.IPFamily(protocol), iptables.Timeout(lockWaitSeconds))
 			if err != nil {
 				return nil, err
 			}
 			for _, rule := range plan.LANAcceptRules(k.cfg.Prefix) {
-				if err := setRule(ipt, rule, wanted); err != nil {
+				if err := setForwardRule(ipt, rule, wanted); err != nil {
 					return nil, fmt.Errorf("%s FORWARD %s: %w", program, strings.Join(rule, " "), err)
 				}
 			}
@@ -393,7 +393,7 @@ func (k *Kernel) applyLANAccept(ctx context.Context, wanted bool) error {
 }
 
 // setForwardRule adds a rule to the FORWARD chain if wanted is true, and removes it otherwise.
-func setRule(ipt *iptables.IPTables, rule []string, wanted bool) error {
+func setForwardRule(ipt *iptables.IPTables, rule []string, wanted bool) error {
 	// Exists fails if the kernel lacks the IP version or a module that the rule needs. Then there can be no rule to
 	// remove.
 	present, err := ipt.Exists("filter", "FORWARD", rule...)

@@ -38,7 +38,7 @@ func HostLinks() (plan.HostLinks, error) {
 	for _, link := range links {
 		a := link.Attrs()
 		l := plan.HostLink{
-			Name: a.Name, Kind: link.Type(), Index: a.Index, MTU: a.MTU, Master: a.MasterIndex, Lower: a.ParentIndex, Ethernet: a.EncapType == "ether",
+			Name: a.Name, Kind: link.Type(), Index: a.Index, MTU: a.MTU, Master: a.MasterIndex, ParentInAnyNamespace: a.ParentIndex, Ethernet: a.EncapType == "ether",
 			Wireless: link.Type() == "device" && isWireless(a.Name),
 			Up:       a.Flags&net.FlagUp != 0, Carrier: a.RawFlags&unix.IFF_LOWER_UP != 0, Addresses: addresses[a.Index],
 			RPFilter: max(rpFilterOfAll, rpFilter(a.Name)),

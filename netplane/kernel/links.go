@@ -18,10 +18,10 @@ import (
 
 // ownLinkName matches the names of the links (network devices) that Mica creates in a VPC's namespace. Other devices
 // are never touched, because the kernel may put devices such as tunl0 into every namespace.
-var ownLinks = regexp.MustCompile(`^(gw|probe|(br|vx|px|pl|up|dn|mi|ms)-[0-9a-f]{11}|[a-z0-9-]{1,5}t[0-9a-f]{9})$`)
+var ownLinkName = regexp.MustCompile(`^(gw|probe|(br|vx|px|pl|up|dn|mi|ms)-[0-9a-f]{11}|[a-z0-9-]{1,5}t[0-9a-f]{9})$`)
 
 // peeringLinkName matches the names of the veths (virtual cables) that connect two VPCs in a VPC peering.
-var peerLink = regexp.MustCompile(`^px-[0-9a-f]{11}$`)
+var peeringLinkName = regexp.MustCompile(`^px-[0-9a-f]{11}$`)
 
 // deleteOwnLinks deletes all of Mica's devices in the calling thread's namespace.
 func deleteOwnLinks() error {
@@ -30,7 +30,7 @@ func deleteOwnLinks() error {
 		return err
 	}
 	for _, l := range links {
-		if ownLinks.MatchString(l.Attrs().Name) {
+		if ownLinkName.MatchString(l.Attrs().Name) {
 			if err := netlink.LinkDel(l); err != nil && !errors.Is(err, unix.ENODEV) {
 				return err
 			}
@@ -77,7 +77,7 @@ func (k *Kernel) applyLinks(n plan.Namespace) error {
 	// The veths to the host and to peered VPCs are created by applyVeth and applyPeerings. Bring up their ends in this
 	// namespace.
 	for name, link := range have {
-		outward := name == plan.GatewayLink || peerLink.MatchString(name)
+		outward := name == plan.GatewayLink || peeringLinkName.MatchString(name)
 		if outward {
 			if err := k.applyLink(link, nil, 0, n.Name); err != nil {
 				return err
@@ -118,7 +118,7 @@ func (k *Kernel) applyLinks(n plan.Namespace) error {
 func (k *Kernel) removeLinks(n plan.Namespace, have map[string]netlink.Link) error {
 	wanted := map[string]string{}     // the type of each device by name; "" allows any type
 	for _, nb := range n.Neighbours { // the veths to the host and to peered VPCs appear in the plan only here
-		if nb.Link == plan.GatewayLink || peerLink.MatchString(nb.Link) {
+		if nb.Link == plan.GatewayLink || peeringLinkName.MatchString(nb.Link) {
 			wanted[nb.Link] = "veth"
 		}
 	}
@@ -131,9 +131,9 @@ func (k *Kernel) removeLinks(n plan.Namespace, have map[string]netlink.Link) err
 			wanted[p.Mirror.Link], wanted[c.Link] = "veth", "vxlan"
 		}
 		if p.Rate != (plan.Rate{}) {
-			wanted[plan.RateName(p.Shaper)] = "ifb"
+			wanted[plan.SendLimiterName(p.Shaper)] = "ifb"
 			if p.SharesRate {
-				wanted[plan.SharedRateName(p.Shaper)] = "ifb"
+				wanted[plan.ReceiveLimiterName(p.Shaper)] = "ifb"
 			}
 		}
 	}
@@ -143,7 +143,7 @@ func (k *Kernel) removeLinks(n plan.Namespace, have map[string]netlink.Link) err
 
 	for name, link := range have {
 		kind, ok := wanted[name]
-		if !ownLinks.MatchString(name) || (ok && (kind == "" || kind == link.Type())) {
+		if !ownLinkName.MatchString(name) || (ok && (kind == "" || kind == link.Type())) {
 			continue
 		}
 		if err := k.removeLink(link, n.Name); err != nil {

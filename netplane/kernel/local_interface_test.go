@@ -277,7 +277,7 @@ func TestLANWarningFollowsTheHostsRPFilter(t *testing.T) {
 		h.onHost(func() {
 			links, err := kernel.HostLinks()
 			require.NoError(t, err)
-			if got := (plan.LAN{Device: "lan0"}).Exposure(links, netip.MustParseAddr("198.51.100.5")); strings.Contains(got, "rp_filter") != c.warns {
+			if got := (plan.LAN{Device: "lan0"}).UnderlayWarning(links, netip.MustParseAddr("198.51.100.5")); strings.Contains(got, "rp_filter") != c.warns {
 				t.Errorf("%+v: got the warning %q", c, got)
 			}
 		})

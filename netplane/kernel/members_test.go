@@ -106,7 +106,7 @@ func TestTunnelPorts(t *testing.T) {
 
 // TestTunnelsOfOthers checks that other software's packets to the VXLAN port arrive, with and without Mica's tunnels.
 func TestTunnelsOfOthers(t *testing.T) {
-	if !kernel.ReadsVNI() {
+	if !kernel.CanMatchVNI() {
 		testkit.Skip(t, "needs the kernel module xt_u32")
 	}
 	l := newLab(t)

@@ -49,7 +49,7 @@ func meterTable(m plan.Meter) nftTable {
 	count := func(name string) []expr.Any {
 		return []expr.Any{&expr.Objref{Type: int(nftables.ObjTypeCounter), Name: name}}
 	}
-	fromSubnet := portHasPrefix(expr.MetaKeyIIFNAME, "br-")
+	fromSubnet := deviceHasPrefix(expr.MetaKeyIIFNAME, "br-")
 	notFrom := func(zone string) []expr.Any {
 		if m.Zones[zone] == nil {
 			return nil
@@ -59,12 +59,12 @@ func meterTable(m plan.Meter) nftTable {
 
 	const afterFilter = 100 // a chain priority that runs after the firewall, so that dropped packets are not counted
 	forward := nftChain{name: "forward", hook: nftables.ChainHookForward, priority: afterFilter, rules: []nftRule{
-		rule("to the internet", portHasPrefix(expr.MetaKeyOIFNAME, portKey(plan.GatewayLink)), count(countOut)),
-		rule("from the internet", portHasPrefix(expr.MetaKeyIIFNAME, portKey(plan.GatewayLink)), count(countIn)),
-		rule("to a peer", portHasPrefix(expr.MetaKeyOIFNAME, "px-"), fromSubnet, verdict(expr.VerdictJump, "peers")),
+		rule("to the internet", deviceHasPrefix(expr.MetaKeyOIFNAME, deviceKey(plan.GatewayLink)), count(countOut)),
+		rule("from the internet", deviceHasPrefix(expr.MetaKeyIIFNAME, deviceKey(plan.GatewayLink)), count(countIn)),
+		rule("to a peer", deviceHasPrefix(expr.MetaKeyOIFNAME, "px-"), fromSubnet, verdict(expr.VerdictJump, "peers")),
 	}}
 
-	for _, mac := range m.NATs {
+	for _, mac := range m.NATGatewayMACs {
 		fromNAT := []expr.Any{load(1, expr.PayloadBaseLLHeader, 6, 6), equals(mac)}
 		forward.rules = append(forward.rules, rule("from the NAT gateway "+mac.String(), fromSubnet, fromNAT, count(countNAT)))
 	}
@@ -72,15 +72,15 @@ func meterTable(m plan.Meter) nftTable {
 	for _, zone := range slices.Sorted(maps.Keys(m.Zones)) {
 		set := nftSet{"zone-" + zone, nftables.TypeIFName, map[string]bool{}}
 		for _, bridge := range m.Zones[zone] {
-			set.keys[portKey(bridge)] = true
+			set.keys[deviceKey(bridge)] = true
 		}
 		t.sets = append(t.sets, set)
-		forward.rules = append(forward.rules, rule("into "+set.name, fromSubnet, portIn(expr.MetaKeyOIFNAME, set.name), notFrom(zone), count(countZone)))
+		forward.rules = append(forward.rules, rule("into "+set.name, fromSubnet, deviceIn(expr.MetaKeyOIFNAME, set.name), notFrom(zone), count(countZone)))
 	}
 
 	peers := nftChain{name: "peers"}
 	for _, p := range m.Peers {
-		toPeer := portHasPrefix(expr.MetaKeyOIFNAME, portKey(p.Link))
+		toPeer := deviceHasPrefix(expr.MetaKeyOIFNAME, deviceKey(p.Link))
 		peers.rules = append(peers.rules, rule(fmt.Sprint(p), toPeer, destinationIn(p.Block), notFrom(p.Zone), count(countZone)))
 	}
 	t.chains = []nftChain{forward, peers}
@@ -137,7 +137,7 @@ func (k *Kernel) readMeter(namespace string) (out []Transfer, err error) {
 	}
 
 	err = netns.In(namespace, func() (err error) {
-		t.Bytes, err = readCounters(new(nftables.Conn), emptyMeter.handle())
+		t.Bytes, err = readCounters(new(nftables.Conn), emptyMeter.libraryTable())
 		return err
 	})
 
@@ -161,7 +161,7 @@ func (k *Kernel) saveFinalReading(namespace string) {
 
 // Transfers reads all meters. The list begins with the final readings of deleted namespaces, and final is how many of
 // those there are. Every call returns them again until ForgetFinalReadings drops them.
-func (k *Kernel) Transfers() (all []Transfer, retired int, err error) {
+func (k *Kernel) Transfers() (all []Transfer, final int, err error) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 
@@ -175,7 +175,7 @@ func (k *Kernel) Transfers() (all []Transfer, retired int, err error) {
 }
 
 // ForgetFinalReadings drops the n oldest readings of deleted namespaces, after the caller has reported them.
-func (k *Kernel) ForgetRetired(n int) {
+func (k *Kernel) ForgetFinalReadings(n int) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	k.finalReadings = slices.Delete(k.finalReadings, 0, n)

@@ -22,7 +22,7 @@ import (
 const (
 	mirrorMTU     = 65000          // the MTU of the veth that carries the wrapped copies
 	mirrorCopyMTU = mirrorMTU - 50 // the MTU of the VXLAN devices, which add 50 bytes of headers
-	mirrorOut     = "out"          // the name of the veth's end in the mirror's namespace
+	mirrorOutLink = "out"          // the name of the veth's end in the mirror's namespace
 )
 
 // applyMirror sets up traffic mirroring for a guest's interface p. It runs in the VPC's namespace. Filters on the tap,
@@ -98,7 +98,7 @@ func buildMirror(tap netlink.Link, p plan.Port, stamp string) error {
 			return err
 		}
 	}
-	if err := createVeth(plan.Link{Name: m.Link, MTU: mirrorMTU, Peer: mirrorOut, PeerMAC: p.MAC}, m.Namespace); err != nil {
+	if err := createVeth(plan.Link{Name: m.Link, MTU: mirrorMTU, Peer: mirrorOutLink, PeerMAC: p.MAC}, m.Namespace); err != nil {
 		return err
 	}
 
@@ -146,7 +146,7 @@ func deleteLinks(names []string) error {
 // VXLAN devices in the VPC's namespace, whose file descriptor is vpc. A VXLAN device always sends from the namespace
 // that created it.
 func buildMirrorSender(m plan.Mirror, vpc int) error {
-	out, err := netlink.LinkByName(mirrorOut)
+	out, err := netlink.LinkByName(mirrorOutLink)
 	if err != nil {
 		return err
 	}

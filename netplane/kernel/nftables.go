@@ -14,7 +14,7 @@ import (
 )
 
 // ipv6TableName is the name of the tables that hold Mica's IPv6 rules in nftables, the kernel's packet filter.
-const nftTableName = "mica6"
+const ipv6TableName = "mica6"
 
 // nftTable is the desired content of one nftables table. If it has no chains, the table is deleted from the kernel.
 type nftTable struct {
@@ -28,8 +28,8 @@ type nftTable struct {
 }
 
 // libraryTable returns the value by which the nftables library identifies the table.
-func (t nftTable) handle() *nftables.Table {
-	return &nftables.Table{Family: t.family, Name: cmp.Or(t.name, nftTableName)}
+func (t nftTable) libraryTable() *nftables.Table {
+	return &nftables.Table{Family: t.family, Name: cmp.Or(t.name, ipv6TableName)}
 }
 
 // nftChain is the desired content of one chain, which is a list of rules. If it has a hook, the kernel runs the chain
@@ -51,13 +51,13 @@ type nftRule struct {
 
 // nftSet is a named set in which rules can look up values.
 type nftSet struct {
-	name string
-	key  nftables.SetDatatype // the data type of the members
-	keys map[string]bool      // the members, as raw bytes
+	name    string
+	keyType nftables.SetDatatype // the data type of the members
+	keys    map[string]bool      // the members, as raw bytes
 }
 
 // nftFamilyNames has the name of each table family in the notation of the nft command, for logs and errors.
-var nftFamilies = map[nftables.TableFamily]string{
+var nftFamilyNames = map[nftables.TableFamily]string{
 	nftables.TableFamilyBridge: "bridge", nftables.TableFamilyIPv6: "ip6", nftables.TableFamilyNetdev: "netdev", nftables.TableFamilyINet: "inet",
 }
 
@@ -90,7 +90,7 @@ func (k *Kernel) applyNFTables(namespace string, tables ...nftTable) error {
 	for _, t := range tables {
 		changed, err := t.queueChanges(conn, chains)
 		if err != nil {
-			return fmt.Errorf("nftables table %s %s%s: %w", nftFamilies[t.family], t.handle().Name, in(namespace), err)
+			return fmt.Errorf("nftables table %s %s%s: %w", nftFamilyNames[t.family], t.libraryTable().Name, in(namespace), err)
 		}
 		changes = append(changes, changed...)
 	}
@@ -115,8 +115,8 @@ func (k *Kernel) applyNFTables(namespace string, tables ...nftTable) error {
 // queueChanges adds the table's changes to the connection's pending transaction, and returns a description of each
 // change. all lists the kernel's chains in all tables.
 func (t nftTable) queueChanges(conn *nftables.Conn, all []*nftables.Chain) ([]string, error) {
-	table := t.handle()
-	name := nftFamilies[t.family] + " " + table.Name
+	table := t.libraryTable()
+	name := nftFamilyNames[t.family] + " " + table.Name
 	have := filterSlice(all, func(c *nftables.Chain) bool { return c.Table.Family == t.family && c.Table.Name == table.Name })
 	same, err := t.sameChains(conn, have)
 	if err != nil {
@@ -128,7 +128,7 @@ func (t nftTable) queueChanges(conn *nftables.Conn, all []*nftables.Chain) ([]st
 
 	var changes []string
 	for _, s := range t.sets {
-		set := &nftables.Set{Table: table, Name: s.name, KeyType: s.key}
+		set := &nftables.Set{Table: table, Name: s.name, KeyType: s.keyType}
 		elements, err := conn.GetSetElements(set)
 		if err != nil {
 			return nil, err
@@ -210,8 +210,8 @@ func (t nftTable) queueReplacement(conn *nftables.Conn, table *nftables.Table) e
 	for n, s := range t.sets {
 		// Give the set an ID. Otherwise the library would take one from a global counter that is not safe for
 		// concurrent use.
-		set := &nftables.Set{Table: table, ID: uint32(n + 1), Name: s.name, KeyType: s.key}
-		if s.key == nftables.TypeIFName {
+		set := &nftables.Set{Table: table, ID: uint32(n + 1), Name: s.name, KeyType: s.keyType}
+		if s.keyType == nftables.TypeIFName {
 			set.KeyByteOrder = binaryutil.NativeEndian // otherwise the nft command cannot print the names
 		}
 		if err := conn.AddSet(set, nil); err != nil {

@@ -62,7 +62,7 @@ func (k *Kernel) Observe(ctx context.Context, vpcID, eniID string) ([]Object, er
 func checkObjects(ctx context.Context, objects []plan.Object) []Object {
 	out := make([]Object, 0, len(objects))
 	for _, o := range objects {
-		cmd := exec.CommandContext(ctx, o.Check[0], o.Check[1:]...)
+		cmd := exec.CommandContext(ctx, o.ShowCommand[0], o.ShowCommand[1:]...)
 		text, err := cmd.Output()
 		seen := Object{Kind: o.Kind, Name: o.Name, Command: o.Command(), Present: err == nil && (!o.NeedsOutput || len(text) > 0)}
 		if slices.Contains([]string{"tap", "bridge", "routes", "chain"}, o.Kind) {

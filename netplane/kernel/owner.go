@@ -18,7 +18,7 @@ type Cloud struct {
 
 // ownerFile returns the path of the file that records which Cloud owns the prefix. Like the networks, the file lasts
 // until the machine reboots.
-func (k *Kernel) cloudFile() string {
+func (k *Kernel) ownerFile() string {
 	return filepath.Join(k.cfg.StateDir, "cloud-"+k.cfg.Prefix+".json")
 }
 
@@ -28,12 +28,12 @@ func (k *Kernel) Claim(owner Cloud) error {
 	if err != nil {
 		return err
 	}
-	return k.writeState(k.cloudFile(), text)
+	return k.writeStateFile(k.ownerFile(), text)
 }
 
 // Release deletes the file that Claim wrote. Call it after Cleanup has removed the networks.
 func (k *Kernel) Release() error {
-	err := os.Remove(k.cloudFile())
+	err := os.Remove(k.ownerFile())
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
@@ -50,7 +50,7 @@ func Networks(prefix string) (namespaces []string, owner Cloud, err error) {
 		return nil, Cloud{}, err
 	}
 
-	text, err := os.ReadFile(k.cloudFile())
+	text, err := os.ReadFile(k.ownerFile())
 	if errors.Is(err, fs.ErrNotExist) {
 		return namespaces, Cloud{}, nil
 	}
@@ -58,7 +58,7 @@ func Networks(prefix string) (namespaces []string, owner Cloud, err error) {
 		err = json.Unmarshal(text, &owner)
 	}
 	if err != nil {
-		return nil, Cloud{}, fmt.Errorf("read the owner of the networks from %s: %w", k.cloudFile(), err)
+		return nil, Cloud{}, fmt.Errorf("read the owner of the networks from %s: %w", k.ownerFile(), err)
 	}
 	return namespaces, owner, nil
 }

@@ -13,7 +13,7 @@ import (
 
 // applyPeerings connects the namespaces of each pair of peered VPCs with a veth pair (a virtual cable). It skips a
 // peering until the firewall rules of both VPCs have been applied.
-func (k *Kernel) applyPeers(d plan.Desired) error {
+func (k *Kernel) applyPeerings(d plan.Desired) error {
 	var errs []error
 	for _, p := range d.Peers {
 		a, okA := k.applied[p.Ends[0].VPCID]
@@ -92,7 +92,7 @@ func (k *Kernel) applyServiceNetwork(b plan.ServiceNamespace, vpc plan.Namespace
 		if err := k.connectService(b); err != nil {
 			return err
 		}
-		if err := netns.In(b.VPC, func() error { return k.applyLinks(vpc) }); err != nil {
+		if err := netns.In(b.VPCNamespace, func() error { return k.applyLinks(vpc) }); err != nil {
 			return err
 		}
 	}
@@ -124,7 +124,7 @@ func (k *Kernel) applyServiceNetwork(b plan.ServiceNamespace, vpc plan.Namespace
 // serviceConnected reports whether the veth pair between a service's namespace and its VPC exists.
 func serviceConnected(b plan.ServiceNamespace) bool {
 	var index int
-	err := netns.In(b.VPC, func() error {
+	err := netns.In(b.VPCNamespace, func() error {
 		link, err := netlink.LinkByName(b.Port)
 		if err == nil {
 			index = link.Attrs().Index
@@ -141,13 +141,13 @@ func (k *Kernel) connectService(b plan.ServiceNamespace) error {
 		return err
 	}
 	defer box.Close()
-	return netns.In(b.VPC, func() error {
+	return netns.In(b.VPCNamespace, func() error {
 		if link, err := netlink.LinkByName(b.Port); err == nil {
-			if err := k.runStep("delete link "+b.Port+in(b.VPC), func() error { return netlink.LinkDel(link) }); err != nil {
+			if err := k.runStep("delete link "+b.Port+in(b.VPCNamespace), func() error { return netlink.LinkDel(link) }); err != nil {
 				return err
 			}
 		}
-		return k.runStep("create link "+b.Port+in(b.VPC)+" to "+b.Name, func() error {
+		return k.runStep("create link "+b.Port+in(b.VPCNamespace)+" to "+b.Name, func() error {
 			return netlink.LinkAdd(&netlink.Veth{
 				LinkAttrs: netlink.LinkAttrs{Name: b.Port, MTU: b.MTU, TxQLen: -1},
 				PeerName:  b.Link.Name, PeerHardwareAddr: b.Link.MAC, PeerNamespace: netlink.NsFd(box.Fd()),

@@ -161,7 +161,7 @@ func (k *Kernel) applyPortFlags(index int, p plan.Port, state portState, namespa
 	}
 
 	return k.runStep("guard port "+p.Name+in(namespace), func() error {
-		if err := k.setFlags(index, flags); err != nil {
+		if err := k.setPortFlags(index, flags); err != nil {
 			return err
 		}
 
@@ -210,7 +210,7 @@ func readPortFlags(index int) (map[int]byte, error) {
 
 // CanLockPorts reports whether this kernel can lock a bridge port to its MAC address, as Linux can since 5.18. It tests
 // the feature once, in a temporary network namespace.
-var LocksPorts = sync.OnceValues(func() (locks bool, err error) {
+var CanLockPorts = sync.OnceValues(func() (locks bool, err error) {
 	err = netns.OnThread(func() error {
 		if err := unix.Unshare(unix.CLONE_NEWNET); err != nil {
 			return fmt.Errorf("create a network namespace: %w", err)
@@ -241,7 +241,7 @@ var LocksPorts = sync.OnceValues(func() (locks bool, err error) {
 
 // setPortFlags sets flags on the bridge port with the given device index. In tests, it can omit the lock flag, as an
 // old kernel would.
-func (k *Kernel) setFlags(index int, flags []nlmsg.PortFlag) error {
+func (k *Kernel) setPortFlags(index int, flags []nlmsg.PortFlag) error {
 	if k.noLockedPorts {
 		flags = slices.DeleteFunc(slices.Clone(flags), func(f nlmsg.PortFlag) bool { return f.Attr == nl.IFLA_BRPORT_LOCKED })
 	}
@@ -305,12 +305,12 @@ func (k *Kernel) addStaticFDB(index int, port string, mac net.HardwareAddr, name
 
 // isTapName reports whether a name has the form of Mica's tap names.
 func (k *Kernel) isTapName(name string) bool {
-	ok, _ := regexp.MatchString(`^`+regexp.QuoteMeta(plan.TapPattern(k.cfg.Prefix))+`[0-9a-f]{9}$`, name)
+	ok, _ := regexp.MatchString(`^`+regexp.QuoteMeta(plan.TapNamePrefix(k.cfg.Prefix))+`[0-9a-f]{9}$`, name)
 	return ok
 }
 
 // hostVethPrefix returns the text that begins the name of every veth (virtual cable) from the host to a VPC.
-func (k *Kernel) gatewayPattern() string {
+func (k *Kernel) hostVethPrefix() string {
 	name := plan.GatewayName(k.cfg.Prefix, "vpc-00000000000000000")
 	return name[:len(name)-9]
 }

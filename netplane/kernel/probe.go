@@ -26,7 +26,7 @@ func (k *Kernel) Probe(ctx context.Context, p probe.Packet) (probe.Result, error
 }
 
 // Watch starts watching for the arrival of a test packet, which Probe sends from this host or from another.
-func (k *Kernel) Watch(ctx context.Context, of probe.Watch) (*probe.Watching, error) {
+func (k *Kernel) Watch(ctx context.Context, of probe.Watch) (*probe.ActiveWatch, error) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	k.mergeDeltas()

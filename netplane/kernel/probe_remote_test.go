@@ -28,7 +28,7 @@ func (g *guest) watched(far *world, vpc, eni string, protocol int, to netip.Addr
 }
 
 func movedAt(r probe.WatchResult, part string) bool {
-	return slices.ContainsFunc(r.Moved, func(c probe.Counter) bool { return strings.Contains(c.Rule, part) })
+	return slices.ContainsFunc(r.Increased, func(c probe.Counter) bool { return strings.Contains(c.Rule, part) })
 }
 
 // The destination's host reports whether a probe arrived, was filtered and was delivered, whatever blocks it.
@@ -79,7 +79,7 @@ func TestProbeWatchedOnAnotherHost(t *testing.T) {
 			t.Errorf("%s: %+v", tt.name, saw)
 		}
 		if tt.rule != "" && !movedAt(saw, tt.rule) {
-			t.Errorf("%s: no counter of %q moved: %+v", tt.name, tt.rule, saw.Moved)
+			t.Errorf("%s: no counter of %q moved: %+v", tt.name, tt.rule, saw.Increased)
 		}
 		if entry := fmt.Sprint("sport=", did.SourcePort); !tt.answered && strings.Contains(l.b.sh(vpcID(7), "conntrack", "-L"), entry) {
 			t.Errorf("%s: nobody answered, and a connection with %s is tracked", tt.name, entry)
@@ -174,7 +174,7 @@ func TestProbeWatchedAtGatewayAndPeer(t *testing.T) {
 	}
 	box := plan.ServiceNamespaceName(far.host.Prefix, nat.ID)
 	require.NoError(t, run("ip", "netns", "exec", box, "iptables", "-I", "FORWARD", "-j", "DROP"))
-	if _, saw := a.watched(far, vpcID(vpcA), nat.ID, plan.ProtocolTCP, addr(outsideIP), 82); !saw.Delivered || saw.Translated.IsValid() || !slices.Contains(saw.Moved, probe.Counter{VPC: nat.ID, Table: "filter", Rule: "-A FORWARD -j DROP"}) {
+	if _, saw := a.watched(far, vpcID(vpcA), nat.ID, plan.ProtocolTCP, addr(outsideIP), 82); !saw.Delivered || saw.Translated.IsValid() || !slices.Contains(saw.Increased, probe.Counter{VPC: nat.ID, Table: "filter", Rule: "-A FORWARD -j DROP"}) {
 		t.Errorf("with a rule in the NAT gateway: %+v", saw)
 	}
 }

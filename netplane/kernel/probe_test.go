@@ -51,7 +51,7 @@ func (w *wire) sent(protocol byte, from netip.Addr, port int) (n int) {
 }
 
 func moved(r probe.Result, part string) bool {
-	return slices.ContainsFunc(r.Moved, func(c probe.Counter) bool { return strings.Contains(c.Rule, part) })
+	return slices.ContainsFunc(r.Increased, func(c probe.Counter) bool { return strings.Contains(c.Rule, part) })
 }
 
 // A probe passes where the guest's own packet would, arrives, and leaves nothing behind.
@@ -94,7 +94,7 @@ func TestProbe(t *testing.T) {
 			t.Errorf("%s: %+v", tt.name, r)
 		}
 		if !moved(r, tt.rule) {
-			t.Errorf("%s: no counter of %q moved: %+v", tt.name, tt.rule, r.Moved)
+			t.Errorf("%s: no counter of %q moved: %+v", tt.name, tt.rule, r.Increased)
 		}
 		if entry := fmt.Sprint("sport=", r.SourcePort); !tt.answered && strings.Contains(w.sh(vpcID(1), "conntrack", "-L"), entry) {
 			t.Errorf("%s: nobody answered, and a connection with %s is tracked", tt.name, entry)
@@ -219,7 +219,7 @@ func TestProbeByPeering(t *testing.T) {
 	r, err = w.k.Probe(t.Context(), ask)
 	require.NoError(t, err)
 	dropped := probe.Counter{VPC: vpcID(2), Table: "filter", Rule: "-A ingress -j DROP"}
-	if !slices.Equal(r.Passed, []string{vpcID(1)}) || r.Answered || !slices.Contains(r.Moved, dropped) {
+	if !slices.Equal(r.Passed, []string{vpcID(1)}) || r.Answered || !slices.Contains(r.Increased, dropped) {
 		t.Errorf("not let in: %+v", r)
 	}
 }

@@ -94,7 +94,7 @@ func TestRates(t *testing.T) {
 		for _, way := range []struct {
 			name, device string
 			from, to     *guest
-		}{{"sending", plan.RateName(a.iface.ID), a, b}, {"receiving", plan.TapName(w.host.Prefix, a.iface.ID), b, a}} {
+		}{{"sending", plan.SendLimiterName(a.iface.ID), a, b}, {"receiving", plan.TapName(w.host.Prefix, a.iface.ID), b, a}} {
 			before := bucketOf(t, ns, way.device)
 			t.Logf("%+v, %s: %.1f Mbit/s", c.limit, way.name, way.from.transfer(way.to, 5001, size)*8e-6)
 			after := bucketOf(t, ns, way.device)
@@ -166,7 +166,7 @@ func TestRatesAreKept(t *testing.T) {
 		t.Errorf("the tap has %s", show)
 	}
 	for _, del := range [][]string{
-		{"qdisc", "del", "dev", tap, "root"}, {"qdisc", "del", "dev", tap, "ingress"}, {"qdisc", "del", "dev", plan.RateName(a.iface.ID), "root"},
+		{"qdisc", "del", "dev", tap, "root"}, {"qdisc", "del", "dev", tap, "ingress"}, {"qdisc", "del", "dev", plan.SendLimiterName(a.iface.ID), "root"},
 	} {
 		tc(del...)
 		w.apply()
@@ -178,12 +178,12 @@ func TestRatesAreKept(t *testing.T) {
 	tc("filter", "del", "dev", tap, "ingress")
 	w.again() // each process checks the filters only once
 	w.apply()
-	if show := tc("filter", "show", "dev", tap, "ingress"); !strings.Contains(show, plan.RateName(a.iface.ID)) {
+	if show := tc("filter", "show", "dev", tap, "ingress"); !strings.Contains(show, plan.SendLimiterName(a.iface.ID)) {
 		t.Errorf("the filter was not put back: %s", show)
 	}
-	require.NoError(t, w.k.InNamespace(v.ID, func() error { return netlink.LinkDel(link(t, plan.RateName(a.iface.ID))) }))
+	require.NoError(t, w.k.InNamespace(v.ID, func() error { return netlink.LinkDel(link(t, plan.SendLimiterName(a.iface.ID))) }))
 	w.apply()
-	if show := tc("filter", "show", "dev", tap, "ingress"); !strings.Contains(show, plan.RateName(a.iface.ID)) {
+	if show := tc("filter", "show", "dev", tap, "ingress"); !strings.Contains(show, plan.SendLimiterName(a.iface.ID)) {
 		t.Errorf("the device was put back, and nothing leads through it: %s", show)
 	}
 	unchanged("after all")
@@ -192,7 +192,7 @@ func TestRatesAreKept(t *testing.T) {
 	if show := tc("qdisc", "show"); strings.Contains(show, "tbf") || strings.Contains(show, "ingress") {
 		t.Errorf("left behind: %s", show)
 	}
-	if show := ipLink(t, ns); strings.Contains(show, plan.RateName(a.iface.ID)) {
+	if show := ipLink(t, ns); strings.Contains(show, plan.SendLimiterName(a.iface.ID)) {
 		t.Errorf("left behind: %s", show)
 	}
 	unchanged("without a bound")

@@ -43,13 +43,13 @@ func (k *Kernel) applyRate(link netlink.Link, p plan.Port, state portState, name
 func (k *Kernel) applyShaping(link netlink.Link, p plan.Port, state portState, namespace string) error {
 	// No limit, but keep the clsact qdisc, which has the filters for traffic mirroring.
 	if p.Rate == (plan.Rate{}) && p.Mirror.Active() {
-		return errors.Join(k.removeQdiscs(link, state, namespace, "tbf", "ingress"), k.dropRedirects(link, state, namespace))
+		return errors.Join(k.removeQdiscs(link, state, namespace, "tbf", "ingress"), k.removeRedirects(link, state, namespace))
 	}
 	if p.Rate == (plan.Rate{}) {
 		return k.removeQdiscs(link, state, namespace, "tbf", "ingress", "clsact")
 	}
 
-	up, err := k.applyShaper(plan.RateName(p.Shaper), p, state, namespace)
+	up, err := k.applyShaper(plan.SendLimiterName(p.Shaper), p, state, namespace)
 	if err != nil {
 		return err
 	}
@@ -57,7 +57,7 @@ func (k *Kernel) applyShaping(link netlink.Link, p plan.Port, state portState, n
 		if err := errors.Join(k.removeQdiscs(link, state, namespace, "ingress"), k.applyBucket(link.Attrs().Index, p.Name, p.Rate, state, namespace)); err != nil {
 			return err
 		}
-		return k.redirect(link, redirectSpec{"clsact", []redirectTarget{{netlink.HANDLE_MIN_INGRESS, up}}}, state, namespace)
+		return k.applyRedirects(link, redirectSpec{"clsact", []redirectTarget{{netlink.HANDLE_MIN_INGRESS, up}}}, state, namespace)
 	}
 
 	if !p.SharesRate {
@@ -67,17 +67,17 @@ func (k *Kernel) applyShaping(link netlink.Link, p plan.Port, state portState, n
 		if err := k.applyBucket(link.Attrs().Index, p.Name, p.Rate, state, namespace); err != nil {
 			return err
 		}
-		return k.redirect(link, redirectSpec{"ingress", []redirectTarget{{netlink.MakeHandle(0xffff, 0), up}}}, state, namespace)
+		return k.applyRedirects(link, redirectSpec{"ingress", []redirectTarget{{netlink.MakeHandle(0xffff, 0), up}}}, state, namespace)
 	}
 
-	down, err := k.applyShaper(plan.SharedRateName(p.Shaper), p, state, namespace)
+	down, err := k.applyShaper(plan.ReceiveLimiterName(p.Shaper), p, state, namespace)
 	if err != nil {
 		return err
 	}
 	if err := k.removeQdiscs(link, state, namespace, "tbf", "ingress"); err != nil {
 		return err
 	}
-	return k.redirect(link, redirectSpec{"clsact", []redirectTarget{{netlink.HANDLE_MIN_INGRESS, up}, {netlink.HANDLE_MIN_EGRESS, down}}}, state, namespace)
+	return k.applyRedirects(link, redirectSpec{"clsact", []redirectTarget{{netlink.HANDLE_MIN_INGRESS, up}, {netlink.HANDLE_MIN_EGRESS, down}}}, state, namespace)
 }
 
 // applyShaper creates or updates an ifb device that limits the rate of the packets redirected through it.
@@ -172,7 +172,7 @@ func filterQdisc(kind string, index int) netlink.Qdisc {
 
 // applyRedirects adds the filters that send a tap's packets through shapers, unless they exist. Listing filters takes a
 // request for each device, so each tap's filters are read only once, and then cached in k.redirects.
-func (k *Kernel) redirect(link netlink.Link, l redirectSpec, state portState, namespace string) error {
+func (k *Kernel) applyRedirects(link netlink.Link, l redirectSpec, state portState, namespace string) error {
 	index := link.Attrs().Index
 	key := fmt.Sprint(namespace, " ", index)
 	hooked := slices.ContainsFunc(state.qdiscs[index], func(q netlink.Qdisc) bool { return q.Type() == l.kind })
@@ -198,7 +198,7 @@ func (k *Kernel) redirect(link netlink.Link, l redirectSpec, state portState, na
 		}
 	}
 
-	err := k.runStep("lead "+link.Attrs().Name+" through "+l.names()+in(namespace), func() error {
+	err := k.runStep("lead "+link.Attrs().Name+" through "+l.shaperNames()+in(namespace), func() error {
 		if hooked { // the qdisc exists but has the wrong filters; deleting it deletes them too
 			if err := netlink.QdiscDel(filterQdisc(l.kind, index)); err != nil {
 				return err
@@ -242,7 +242,7 @@ func redirectedTo(link netlink.Link) map[int]bool {
 }
 
 // removeRedirects removes a tap's clsact qdisc if it still redirects to shapers.
-func (k *Kernel) dropRedirects(link netlink.Link, state portState, namespace string) error {
+func (k *Kernel) removeRedirects(link netlink.Link, state portState, namespace string) error {
 	if len(redirectedTo(link)) == 0 {
 		return nil
 	}
@@ -250,7 +250,7 @@ func (k *Kernel) dropRedirects(link netlink.Link, state portState, namespace str
 }
 
 // shaperNames returns the names of the shapers, for the log.
-func (l redirectSpec) names() string {
+func (l redirectSpec) shaperNames() string {
 	var names []string
 	for _, w := range l.targets {
 		names = append(names, w.to.Attrs().Name)

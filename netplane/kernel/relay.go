@@ -70,7 +70,7 @@ func (k *Kernel) applyRelay(b plan.ServiceNamespace) error {
 // CanReturnReplies reports whether the kernel can send a target's replies back through the load balancer that forwarded
 // the request. That needs special rules if the load balancer kept the client's source address, because the replies are
 // then addressed to the client. It tests those rules once, in a temporary network namespace.
-var ReturnsReplies = sync.OnceValue(func() bool {
+var CanReturnReplies = sync.OnceValue(func() bool {
 	return netns.OnThread(func() error {
 		if err := unix.Unshare(unix.CLONE_NEWNET); err != nil {
 			return err

@@ -39,17 +39,17 @@ const maxPausedFlows = 1 << 16
 // pausedFlow is a connection whose conntrack entry was deleted because a security group rule was removed. It is
 // restored if a rule allows it again.
 type pausedFlow struct {
-	pausedAt time.Time
-	entry    conntrack.MigratedFlow // a copy of the deleted conntrack entry, in a form that can be restored
-	flow     plan.Flow              // the connection's addresses and ports, for checking it against the rules
-	ends     [2]string              // the IDs of the interfaces at both ends, to notice if an address moves to another interface
+	pausedAt     time.Time
+	entry        conntrack.MigratedFlow // a copy of the deleted conntrack entry, in a form that can be restored
+	flow         plan.Flow              // the connection's addresses and ports, for checking it against the rules
+	interfaceIDs [2]string              // the IDs of the interfaces at both ends, to notice if an address moves to another interface
 }
 
 // markApplied records that a VPC now matches its plan n. It also remembers the security group rules that were removed
 // since the previous plan, because their connections may continue.
 func (k *Kernel) markApplied(n plan.Namespace) {
 	if was, known := k.vpcModels[n.VPCID]; known && !k.cfg.EndRevoked {
-		if gone := plan.RemovedRules(was, n.VPC); len(gone)+len(k.removedRules[n.VPCID]) > 0 {
+		if gone := plan.FindRemovedRules(was, n.VPC); len(gone)+len(k.removedRules[n.VPCID]) > 0 {
 			k.removedRules[n.VPCID] = slices.DeleteFunc(append(k.removedRules[n.VPCID], gone...), func(l plan.RemovedRule) bool { return l.Restored(n.VPC) })
 		}
 	}
@@ -71,11 +71,11 @@ func (k *Kernel) forgetVPC(vpcID string) {
 func (k *Kernel) EndRevoked() error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	return k.endRevoked()
+	return k.endRevokedLocked()
 }
 
 // endRevokedLocked does the work of EndRevoked. The caller holds k.mu.
-func (k *Kernel) endRevoked() error {
+func (k *Kernel) endRevokedLocked() error {
 	var errs []error
 	for id := range k.pendingRevocations {
 		n, ok := k.applied[id]
@@ -120,7 +120,7 @@ func (k *Kernel) endFlows(vpcID string) error {
 
 	k.mergeDeltas()
 	n := k.applied[vpcID]
-	judge, past, now := plan.Evaluator(n.VPC), plan.NewRuleHistory(n.VPC, k.removedRules[n.VPCID]), time.Now()
+	judge, past, now := plan.Evaluator(n.VPC), plan.NewRemovedRuleEvaluator(n.VPC, k.removedRules[n.VPCID]), time.Now()
 	for _, t := range list {
 		flow := t.Forwarded()
 		flow.Tracked = true
@@ -130,7 +130,7 @@ func (k *Kernel) endFlows(vpcID string) error {
 			byRule, tracked = past.Allows(flow)
 		}
 		if v.Allowed || tracked {
-			if err := k.relabel(t, past.Remaining(flow), n.Name); err != nil {
+			if err := k.relabel(t, past.RemainingLabels(flow), n.Name); err != nil {
 				return err
 			}
 			continue
@@ -138,7 +138,7 @@ func (k *Kernel) endFlows(vpcID string) error {
 
 		err := k.runStep(fmt.Sprintf("end connection %s%s: %s", describeFlow(flow), in(n.Name), v.Reason), func() error {
 			if past.DeniedByGroups(flow) {
-				silenceServer(t)
+				blockServerPackets(t)
 			}
 			return t.Delete()
 		})
@@ -169,7 +169,7 @@ const serverBlockTime = 20 * time.Minute
 // blockServerPackets blocks what the server still sends on a closed TCP connection, by adding the connection to an
 // ipset (a kernel set) whose members the firewall drops. Otherwise the server's next packet would count as a new
 // outgoing connection, which its security groups may allow.
-func silenceServer(e conntrack.Entry) {
+func blockServerPackets(e conntrack.Entry) {
 	if e.Orig.Protocol != unix.IPPROTO_TCP || !e.Answered() {
 		return
 	}
@@ -208,7 +208,7 @@ func (k *Kernel) resumePaused(vpcID string) error {
 	judge := plan.Evaluator(n.VPC)
 	var errs []error
 	k.paused[n.VPCID] = slices.DeleteFunc(k.paused[n.VPCID], func(p pausedFlow) bool {
-		if time.Since(p.pausedAt) > maxPause || n.VPC.LocalInterfaces(p.flow) != p.ends {
+		if time.Since(p.pausedAt) > maxPause || n.VPC.LocalInterfaces(p.flow) != p.interfaceIDs {
 			return true
 		}
 		if !judge(p.flow).Allowed {
@@ -255,7 +255,7 @@ func (k *Kernel) saveRemovedRules() error {
 	if err != nil {
 		return err
 	}
-	if err := k.writeState(k.removedRulesFile(), b); err != nil {
+	if err := k.writeStateFile(k.removedRulesFile(), b); err != nil {
 		return err
 	}
 	k.savedRemovedRules = cloneRemovedRules(k.removedRules)

@@ -50,7 +50,7 @@ func (k *Kernel) applyHostFilters(ctx context.Context, r plan.HostNamespace) err
 
 	jumps := diffJumps(r, read)
 	input, names := hostRestoreInput(s, r, read, jumps)
-	if len(names) == 0 && jumps.none() {
+	if len(names) == 0 && jumps.isEmpty() {
 		s.ip, s.jumps, s.generation, s.valid = r.Tables, r.Jumps, gen, genErr == nil
 		return nil
 	}
@@ -64,7 +64,7 @@ func (k *Kernel) applyHostFilters(ctx context.Context, r plan.HostNamespace) err
 
 	// Trust the cache only if the jumps are now right. Another program may have inserted a rule before them meanwhile;
 	// the next Apply then reads the tables again.
-	s.ip, s.jumps, s.valid = r.Tables, r.Jumps, diffJumps(r, read).none()
+	s.ip, s.jumps, s.valid = r.Tables, r.Jumps, diffJumps(r, read).isEmpty()
 	return nil
 }
 
@@ -101,8 +101,8 @@ func hostRestoreInput(s *tableState, r plan.HostNamespace, read savedTables, jum
 			want = r.Tables[i]
 		}
 
-		diff, what := s.diff("iptables", want, have.filterChains(func(chain string) bool { return isMicaChain(r, chain) }))
-		moves, moved := jumps.moves(table)
+		diff, what := s.diff("iptables", want, have.withOnlyChains(func(chain string) bool { return isMicaChain(r, chain) }))
+		moves, moved := jumps.moveCommands(table)
 		if len(what)+len(moved) == 0 {
 			continue
 		}
@@ -113,13 +113,13 @@ func hostRestoreInput(s *tableState, r plan.HostNamespace, read savedTables, jum
 }
 
 // withOnlyChains returns a view of the table with only the chains for which keep returns true.
-func (t *savedTable) filterChains(ours func(string) bool) *savedTable {
+func (t *savedTable) withOnlyChains(keep func(string) bool) *savedTable {
 	if t == nil {
 		return nil
 	}
 	out := &savedTable{policy: t.policy, rules: t.rules}
 	for _, c := range t.order {
-		if ours(c) {
+		if keep(c) {
 			out.order = append(out.order, c)
 		}
 	}
@@ -135,7 +135,7 @@ func isMicaChain(r plan.HostNamespace, chain string) bool {
 
 // unreachableMetric returns the metric (priority) of the "unreachable" routes that applyUnreachable writes. It is a
 // hash of this installation's name prefix, and so tells those routes apart from anyone else's.
-func (k *Kernel) routePriority() int {
+func (k *Kernel) unreachableMetric() int {
 	return 1<<24 | int(crc32.ChecksumIEEE([]byte(k.cfg.Prefix))&0xffff)
 }
 
@@ -193,7 +193,7 @@ func (k *Kernel) applyUnreachable(routes []plan.Route) error {
 
 	seen := map[netip.Prefix]bool{}
 	for _, route := range have {
-		if route.Priority != k.routePriority() || route.Dst == nil {
+		if route.Priority != k.unreachableMetric() || route.Dst == nil {
 			continue
 		}
 		to := prefixOf(route.Dst)
@@ -211,7 +211,7 @@ func (k *Kernel) applyUnreachable(routes []plan.Route) error {
 			continue
 		}
 		err := k.runStep("add route "+r.String(), func() error {
-			return netlink.RouteAdd(&netlink.Route{Dst: ipnet(r.To), Type: unix.RTN_UNREACHABLE, Priority: k.routePriority()})
+			return netlink.RouteAdd(&netlink.Route{Dst: ipnet(r.To), Type: unix.RTN_UNREACHABLE, Priority: k.unreachableMetric()})
 		})
 		if err != nil {
 			return err
@@ -254,7 +254,7 @@ func (k *Kernel) applyVeth(r plan.HostNamespace, n plan.Namespace) error {
 	var own []plan.Sysctl
 	// A new link starts without IPv6; applyHostIPv6 enables it once the host's IPv6 firewall rules exist.
 	if link.Attrs().Flags&net.FlagUp == 0 {
-		own = append(own, disableIPv6(l.Name))
+		own = append(own, disableIPv6Sysctl(l.Name))
 	}
 	for _, s := range r.Sysctls {
 		if strings.Contains(s.Path, "/conf/"+l.Name+"/") {
@@ -317,7 +317,7 @@ func (k *Kernel) removeHostLinks(d plan.Desired) []error {
 		}
 	}
 
-	veth := regexp.MustCompile(`^` + regexp.QuoteMeta(k.gatewayPattern()) + `[0-9a-f]{9}$`)
+	veth := regexp.MustCompile(`^` + regexp.QuoteMeta(k.hostVethPrefix()) + `[0-9a-f]{9}$`)
 	var errs []error
 	for _, l := range links {
 		name := l.Attrs().Name

@@ -43,7 +43,7 @@ func (k *Kernel) applyHostIPv6(ctx context.Context, r plan.HostNamespace) error 
 		return err
 	}
 
-	for _, a := range r.IPv6.Proxies {
+	for _, a := range r.IPv6.ProxyAddresses {
 		want = append(want, ndpProxy{r.IPv6.ProxyLink, a})
 	}
 	// Record the new entries before adding them, so that a crash cannot leave an entry that Mica would never delete.
@@ -53,13 +53,13 @@ func (k *Kernel) applyHostIPv6(ctx context.Context, r plan.HostNamespace) error 
 		}
 	}
 
-	if err := k.disableGateways6(r); err != nil {
+	if err := k.disableVPCLinks6(r); err != nil {
 		return err
 	}
 	if err := k.applyHostFilters6(ctx, r); err != nil {
 		return err
 	}
-	if err := k.enableGateways6(r.IPv6); err != nil {
+	if err := k.enableVPCLinks6(r.IPv6); err != nil {
 		return err
 	}
 
@@ -85,12 +85,12 @@ func (k *Kernel) saveProxies(list []ndpProxy) error {
 	if err != nil {
 		return err
 	}
-	return k.writeState(k.hostIPv6File(), text)
+	return k.writeStateFile(k.hostIPv6File(), text)
 }
 
 // disableVPCLinks6 disables IPv6 on each of the host's links to VPCs that r.IPv6.Links does not list. That includes
 // links that are about to be deleted.
-func (k *Kernel) disableGateways6(r plan.HostNamespace) error {
+func (k *Kernel) disableVPCLinks6(r plan.HostNamespace) error {
 	links, err := nlmsg.Retry(netlink.LinkList)
 	if err != nil {
 		return fmt.Errorf("list the links: %w", err)
@@ -98,14 +98,14 @@ func (k *Kernel) disableGateways6(r plan.HostNamespace) error {
 	var off []plan.Sysctl
 	for _, l := range links {
 		if name := l.Attrs().Name; l.Type() == "veth" && strings.HasPrefix(name, r.LinkPattern) && !slices.Contains(r.IPv6.Links, name) {
-			off = append(off, disableIPv6(name))
+			off = append(off, disableIPv6Sysctl(name))
 		}
 	}
 	return k.applySysctls(off, "")
 }
 
 // enableVPCLinks6 enables IPv6 forwarding on the host, and IPv6 on the planned links to VPCs.
-func (k *Kernel) enableGateways6(x plan.HostIPv6) error {
+func (k *Kernel) enableVPCLinks6(x plan.HostIPv6) error {
 	if len(x.Links) == 0 {
 		return nil
 	}
@@ -142,9 +142,9 @@ func (k *Kernel) applyHostFilters6(ctx context.Context, r plan.HostNamespace) er
 	if len(r.Tables) > 0 {
 		want = r.Tables[0]
 	}
-	chains, names := s.diff(program, want, read[table].filterChains(func(chain string) bool { return isMicaChain(r, chain) }))
+	chains, names := s.diff(program, want, read[table].withOnlyChains(func(chain string) bool { return isMicaChain(r, chain) }))
 	jumps := diffJumps(r, read)
-	if len(names) == 0 && jumps.none() {
+	if len(names) == 0 && jumps.isEmpty() {
 		s.ip, s.generation, s.valid = r.Tables, gen, genErr == nil
 		return nil
 	}
@@ -154,7 +154,7 @@ func (k *Kernel) applyHostFilters6(ctx context.Context, r plan.HostNamespace) er
 	for _, j := range jumps.obsolete {
 		fmt.Fprintf(&input, "-D %s -j %s\n", j.Chain, j.To)
 	}
-	moves, moved := jumps.moves(table)
+	moves, moved := jumps.moveCommands(table)
 	input.WriteString(chains + moves)
 	for _, j := range jumps.missing {
 		fmt.Fprintf(&input, "-I %s 1 -j %s\n", j.Chain, j.To)
@@ -179,7 +179,7 @@ func (k *Kernel) applyHostFilters6(ctx context.Context, r plan.HostNamespace) er
 func withoutDisabledIPv6(r plan.HostNamespace) plan.HostNamespace {
 	open := map[string]bool{}
 	for _, l := range r.IPv6.Links {
-		open[l] = readSysctl(disableIPv6(l).Path) == "0"
+		open[l] = readSysctl(disableIPv6Sysctl(l).Path) == "0"
 	}
 	r.Routes = filterSlice(r.Routes, func(x plan.Route) bool { return x.To.Addr().Is4() || open[x.Link] })
 	r.Neighbours = filterSlice(r.Neighbours, func(x plan.Neighbour) bool { return x.IP.Is4() || open[x.Link] })

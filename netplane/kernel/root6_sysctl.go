@@ -76,7 +76,7 @@ func (k *Kernel) acceptRASysctls(switching bool) (out []plan.Sysctl, err error) 
 			return nil, err
 		}
 		for _, d := range devices {
-			if name := d.Name(); name != "all" && name != "lo" && !strings.HasPrefix(name, k.gatewayPattern()) && readSysctl(conf6+name+"/forwarding") == "0" {
+			if name := d.Name(); name != "all" && name != "lo" && !strings.HasPrefix(name, k.hostVethPrefix()) && readSysctl(conf6+name+"/forwarding") == "0" {
 				paths[conf6+name+"/accept_ra"] = true
 			}
 		}
@@ -102,6 +102,6 @@ func gatewaySysctls6(link string) []plan.Sysctl {
 }
 
 // disableIPv6Sysctl returns the sysctl that turns IPv6 off on a device.
-func disableIPv6(link string) plan.Sysctl {
+func disableIPv6Sysctl(link string) plan.Sysctl {
 	return plan.Sysctl{Path: conf6 + link + "/disable_ipv6", Value: "1", Optional: true}
 }

@@ -130,7 +130,7 @@ func proxiedAddresses(r plan.HostNamespace) (device int, addresses map[netip.Add
 	}
 
 	addresses = map[netip.Addr]bool{}
-	for _, ip := range r.Proxies() {
+	for _, ip := range r.ProxyAddresses() {
 		addresses[ip] = true
 	}
 	return lan.Attrs().Index, addresses, nil
@@ -177,7 +177,7 @@ func (k *Kernel) writePools(pools []netip.Prefix) error {
 	if err != nil {
 		return err
 	}
-	return k.writeState(k.poolsFile(), text)
+	return k.writeStateFile(k.poolsFile(), text)
 }
 
 // amendHostRoutes updates the host's routes to public addresses, and the proxy ARP entries for those addresses. It

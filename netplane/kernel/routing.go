@@ -81,7 +81,7 @@ func (k *Kernel) setRoute(r plan.Route, as *netlink.Route, namespace string) err
 // isManagedRoute reports whether applyRouting is responsible for a route, and may delete it. That excludes the routes
 // that the kernel adds for a device's addresses, and the routes that applyServiceLinks adds for AWS PrivateLink.
 func isManagedRoute(r netlink.Route) bool {
-	return isIP(r.Family) && r.Protocol != unix.RTPROT_KERNEL && r.Protocol != linkProtocol && r.Table != unix.RT_TABLE_LOCAL
+	return isIP(r.Family) && r.Protocol != unix.RTPROT_KERNEL && r.Protocol != serviceLinkProtocol && r.Table != unix.RT_TABLE_LOCAL
 }
 
 // isIP reports whether an address family is IPv4 or IPv6.
@@ -127,7 +127,7 @@ func (k *Kernel) applyRoutingRules(n plan.Namespace) error {
 
 	have := map[plan.RoutingRule]bool{}
 	for _, r := range list {
-		if !isIP(r.Family) || r.Priority == linkPriority ||
+		if !isIP(r.Family) || r.Priority == serviceLinkPriority ||
 			r.Table == unix.RT_TABLE_LOCAL || r.Table == unix.RT_TABLE_MAIN || r.Table == unix.RT_TABLE_DEFAULT {
 			continue
 		}

@@ -13,7 +13,7 @@ import (
 )
 
 // lockWaitSeconds is how long iptables-legacy waits for the lock file that all iptables processes on the host share.
-const lockWait = 10
+const lockWaitSeconds = 10
 
 // sharedIPTables is the go-iptables handle of this process. It holds only the program's path and version,
 // so it is valid in every namespace.
@@ -25,7 +25,7 @@ func openIPTables() (*iptables.IPTables, error) {
 	if ipt := sharedIPTables.Load(); ipt != nil {
 		return ipt, nil
 	}
-	ipt, err := iptables.New(iptables.Timeout(lockWait))
+	ipt, err := iptables.New(iptables.Timeout(lockWaitSeconds))
 	if err != nil {
 		return nil, err
 	}

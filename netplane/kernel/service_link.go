@@ -19,8 +19,8 @@ import (
 // link is a veth pair (a virtual cable) between the network namespaces of the endpoint and the load balancer. These
 // numbers identify its routing rules and routes, so that applyRouting does not delete them.
 const (
-	linkPriority = 900 // the priority of a service link's routing rules ("ip rule")
-	linkProtocol = 207 // the protocol number of its routes, which says who added a route
+	serviceLinkPriority = 900 // the priority of a service link's routing rules ("ip rule")
+	serviceLinkProtocol = 207 // the protocol number of its routes, which says who added a route
 )
 
 // applyServiceLinks creates the planned service links, and removes all others. A link is created only when both its
@@ -59,7 +59,7 @@ func (k *Kernel) removeLinkEnds(b plan.ServiceNamespace) error {
 	for _, link := range links {
 		name := link.Attrs().Name
 		at := slices.IndexFunc(b.LinkEnds, func(e plan.LinkEnd) bool { return e.Name == name })
-		if !strings.HasPrefix(name, plan.ServiceLinkPattern) || (at >= 0 && hasVethPeer(b.LinkEnds[at].Peer, name, link.Attrs().Index)) {
+		if !strings.HasPrefix(name, plan.ServiceLinkNamePrefix) || (at >= 0 && hasVethPeer(b.LinkEnds[at].Peer, name, link.Attrs().Index)) {
 			continue
 		}
 		err := k.runStep("delete link "+name+in(b.Name), func() error { return netlink.LinkDel(link) })
@@ -86,7 +86,7 @@ func (k *Kernel) removeLinkEnds(b plan.ServiceNamespace) error {
 // linkRules returns the routing rules of the service links in the calling thread's namespace.
 func linkRules() ([]netlink.Rule, error) {
 	rules, err := nlmsg.Retry(func() ([]netlink.Rule, error) { return netlink.RuleList(netlink.FAMILY_V4) })
-	return slices.DeleteFunc(rules, func(r netlink.Rule) bool { return r.Priority != linkPriority }), err
+	return slices.DeleteFunc(rules, func(r netlink.Rule) bool { return r.Priority != serviceLinkPriority }), err
 }
 
 // createLinks creates the missing service links of b, if the namespace at the other end has its firewall rules. ready
@@ -140,7 +140,7 @@ func (k *Kernel) configureLinkEnds(b plan.ServiceNamespace) error {
 			continue
 		}
 		r := netlink.NewRule()
-		r.Family, r.Mark, r.Table, r.Priority = netlink.FAMILY_V4, uint32(e.Mark), e.Mark, linkPriority
+		r.Family, r.Mark, r.Table, r.Priority = netlink.FAMILY_V4, uint32(e.Mark), e.Mark, serviceLinkPriority
 		if err := k.runStep(fmt.Sprintf("add rule fwmark %#x%s", e.Mark, in(b.Name)), func() error { return netlink.RuleAdd(r) }); err != nil {
 			return err
 		}
@@ -165,7 +165,7 @@ func (k *Kernel) configureLinkEnd(b plan.ServiceNamespace, e plan.LinkEnd, link 
 	}
 
 	route := kernelRoute(e.Route(), link)
-	route.Protocol = linkProtocol
+	route.Protocol = serviceLinkProtocol
 	have, err := nlmsg.Retry(func() ([]netlink.Route, error) {
 		return netlink.RouteListFiltered(netlink.FAMILY_V4, route, netlink.RT_FILTER_TABLE|netlink.RT_FILTER_OIF)
 	})

@@ -34,7 +34,7 @@ type memberKey struct {
 
 // ownSetNames matches the names of Mica's ipsets. Other sets, which an administrator may have created for debugging,
 // are never deleted.
-var ownSets = regexp.MustCompile(`^(local|public|remote|ended|resets|pairs-[0-9a-f]{11}|(sg|pl|resets)-[0-9a-f]{8,17})(-v6)?$`)
+var ownSetNames = regexp.MustCompile(`^(local|public|remote|ended|resets|pairs-[0-9a-f]{11}|(sg|pl|resets)-[0-9a-f]{8,17})(-v6)?$`)
 
 // observeSets reads the ipsets of the calling thread's namespace.
 func observeSets() (setState, error) {
@@ -69,7 +69,7 @@ func observeSets() (setState, error) {
 // hasIPv6 reports whether any of Mica's sets holds IPv6 addresses.
 func (state setState) hasIPv6() bool {
 	for name, s := range state {
-		if s.ipv6 && ownSets.MatchString(name) {
+		if s.ipv6 && ownSetNames.MatchString(name) {
 			return true
 		}
 	}
@@ -246,7 +246,7 @@ func (k *Kernel) shrinkSets(n plan.Namespace, state setState) error {
 	}
 
 	for name := range state {
-		if wanted[name] || !ownSets.MatchString(name) {
+		if wanted[name] || !ownSetNames.MatchString(name) {
 			continue
 		}
 		err := k.runStep(fmt.Sprintf("destroy set %s in %s", name, n.Name), func() error { return netlink.IpsetDestroy(name) })
@@ -266,13 +266,13 @@ func ipsetEntry(m plan.Member) *netlink.IPSetEntry {
 }
 
 // memberTimeoutSeconds is the default time after which the kernel removes a member from a plan.SetExpiring set.
-const recentSeconds = 5
+const memberTimeoutSeconds = 5
 
 // createSet creates an empty ipset in the calling thread's namespace.
 func createSet(s plan.Set) error {
 	if s.Type == plan.SetExpiring {
 		family := [...]uint8{plan.IPv4: unix.AF_INET, plan.IPv6: unix.AF_INET6}[s.Family]
-		return netlink.IpsetCreate(s.Name, s.Type, netlink.IpsetCreateOptions{Family: family, Timeout: new(uint32(recentSeconds))})
+		return netlink.IpsetCreate(s.Name, s.Type, netlink.IpsetCreateOptions{Family: family, Timeout: new(uint32(memberTimeoutSeconds))})
 	}
 	if s.Family == plan.IPv6 {
 		return netlink.IpsetCreate(s.Name, s.Type, netlink.IpsetCreateOptions{Family: unix.AF_INET6, MaxElements: 1 << 22})

@@ -173,7 +173,7 @@ func TestForgedFramesReachNobody(t *testing.T) {
 // TestNoPortWithoutItsGuard checks that a guest gets no link if bridges ignore port locking and the plan has no
 // substitute rules.
 func TestNoPortWithoutItsGuard(t *testing.T) {
-	if locks, err := kernel.LocksPorts(); err != nil || !locks {
+	if locks, err := kernel.CanLockPorts(); err != nil || !locks {
 		testkit.Skip(t, fmt.Sprintf("needs a kernel that can lock bridge ports (error: %v)", err))
 	}
 	w := newWorld(t)

@@ -66,7 +66,9 @@ type staleTCPFlows []plan.TCPGroup
 
 // MatchConntrackFlow implements netlink.CustomConntrackFilter.
 func (groups staleTCPFlows) MatchConntrackFlow(f *netlink.ConntrackFlow) bool {
-	return slices.ContainsFunc(groups, func(g plan.TCPGroup) bool { return f.Mark == g.Mark() && !slices.Contains(g.Connected, targetOf(f)) })
+	return slices.ContainsFunc(groups, func(g plan.TCPGroup) bool {
+		return f.Mark == g.Mark() && !slices.Contains(g.RetainedTargets, targetOf(f))
+	})
 }
 
 // targetOf returns the target that NAT chose for a flow, which is the source of its replies.
@@ -77,7 +79,7 @@ func targetOf(f *netlink.ConntrackFlow) netip.AddrPort {
 
 // BalancerCounters returns how many bytes and connections the kernel has forwarded for the load balancer with the
 // network interface eniID. It reads them from the counters of the iptables rules in the load balancer's namespace.
-func (k *Kernel) Forwarded(ctx context.Context, eniID string) (plan.BalancerCounters, error) {
+func (k *Kernel) BalancerCounters(ctx context.Context, eniID string) (plan.BalancerCounters, error) {
 	var text []byte
 	err := k.InServiceNamespace(eniID, func() (err error) {
 		text, err = exec.CommandContext(ctx, "iptables-save", "--counters").Output()

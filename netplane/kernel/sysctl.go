@@ -93,7 +93,7 @@ func (k *Kernel) rememberSysctl(path, value string) error {
 
 // writeStateFile atomically replaces the file at path with b. It creates the file's directory, cfg.StateDir, if
 // necessary.
-func (k *Kernel) writeState(path string, b []byte) error {
+func (k *Kernel) writeStateFile(path string, b []byte) error {
 	if err := os.MkdirAll(k.cfg.StateDir, 0o755); err != nil {
 		return err
 	}

@@ -72,5 +72,5 @@ func (k *Kernel) writeOriginalSysctls(original map[string]string) error {
 	if err != nil {
 		return err
 	}
-	return k.writeState(k.sysctlFile(), text)
+	return k.writeStateFile(k.sysctlFile(), text)
 }

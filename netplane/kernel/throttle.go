@@ -11,7 +11,7 @@ import (
 // ThrottledAddresses returns the guests' public addresses whose new connections must be limited, for
 // plan.Host.Throttled. The kernel tracks the connections of all guests in one table with capacity entries, and these
 // addresses belong to accounts that use too much of it. The calling thread must be in the host's namespace.
-func (k *Kernel) Throttled(capacity int) ([]netip.Prefix, error) {
+func (k *Kernel) ThrottledAddresses(capacity int) ([]netip.Prefix, error) {
 	entries, err := conntrack.List()
 	if err != nil {
 		return nil, err
@@ -43,7 +43,7 @@ func (k *Kernel) Throttled(capacity int) ([]netip.Prefix, error) {
 		held[account][address]++
 	}
 
-	return plan.Throttle(held, free), nil
+	return plan.AddressesToThrottle(held, free), nil
 }
 
 // addressOwners maps each address or IPv6 prefix that the host routes to a guest to the account that owns the guest.

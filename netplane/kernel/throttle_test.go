@@ -28,7 +28,7 @@ func TestOneAccountCannotFillTheHostsTable(t *testing.T) {
 	look := func() {
 		host.onHost(func() {
 			var err error
-			host.host.Throttled, err = host.k.Throttled(capacity)
+			host.host.Throttled, err = host.k.ThrottledAddresses(capacity)
 			require.NoError(t, err)
 			host.update()
 		})

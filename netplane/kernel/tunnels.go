@@ -247,7 +247,7 @@ func (k *Kernel) deleteFDBEntry(index int, tunnel string, f plan.FDBEntry, names
 // CanMatchVNI reports whether iptables can match on a VXLAN packet's network identifier (VNI), which requires the
 // kernel module u32. It tests that once, in a temporary network namespace. If the result is false, the caller must set
 // plan.Host.NoVNIMatch, so that the plan has no such rules.
-var ReadsVNI = sync.OnceValue(func() bool {
+var CanMatchVNI = sync.OnceValue(func() bool {
 	return netns.OnThread(func() error {
 		if err := unix.Unshare(unix.CLONE_NEWNET); err != nil {
 			return err

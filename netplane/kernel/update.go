@@ -51,7 +51,7 @@ func (k *Kernel) Update(ctx context.Context, d plan.Desired) error {
 	}
 
 	if whole || !reflect.DeepEqual(before.Peers, d.Peers) || !reflect.DeepEqual(before.Services, d.Services) {
-		rest = append(rest, k.applyPeers(d))
+		rest = append(rest, k.applyPeerings(d))
 		rest = append(rest, k.applyServiceNamespaces(ctx, d))
 	}
 
@@ -139,7 +139,7 @@ func sameVeth(a, b plan.HostNamespace, namespace string) bool {
 // rules, neighbour (ARP) entries, routes, and added or removed ports. A port is a guest's network device on a subnet's
 // bridge.
 func canAmendVPC(was, n plan.Namespace) bool {
-	return reflect.DeepEqual(fixedPart(was), fixedPart(n)) && sameSets(was, n) && samePorts(was, n)
+	return reflect.DeepEqual(fixedPart(was), fixedPart(n)) && sameSetTypes(was, n) && commonPortsUnchanged(was, n)
 }
 
 // fixedPart returns a plan without the parts that amendVPC can change. Any field that is later added to plan.Namespace
@@ -149,7 +149,9 @@ func fixedPart(n plan.Namespace) plan.Namespace {
 	n.Guard6 = nil // amendVPC updates these IPv6 rules; it cannot change their list of bridges, but then Addresses differs too
 	// amendVPC cannot add or remove a link to the host or to a peered VPC. The plan shows such a link only by its
 	// neighbour entries, so keep those entries.
-	n.Neighbours = filterSlice(n.Neighbours, func(nb plan.Neighbour) bool { return nb.Link == plan.GatewayLink || peerLink.MatchString(nb.Link) })
+	n.Neighbours = filterSlice(n.Neighbours, func(nb plan.Neighbour) bool {
+		return nb.Link == plan.GatewayLink || peeringLinkName.MatchString(nb.Link)
+	})
 	n.Tunnels = slices.Clone(n.Tunnels)
 	for i := range n.Tunnels {
 		n.Tunnels[i].Entries = nil
@@ -158,7 +160,7 @@ func fixedPart(n plan.Namespace) plan.Namespace {
 }
 
 // sameSetTypes reports whether the ipsets that are in both plans have kept their type and address range.
-func sameSets(was, n plan.Namespace) bool {
+func sameSetTypes(was, n plan.Namespace) bool {
 	kinds := map[string]plan.Set{}
 	for _, s := range was.Sets {
 		kinds[s.Name] = s
@@ -170,7 +172,7 @@ func sameSets(was, n plan.Namespace) bool {
 }
 
 // commonPortsUnchanged reports whether the guests' bridge ports that are in both plans are the same in both.
-func samePorts(was, n plan.Namespace) bool {
+func commonPortsUnchanged(was, n plan.Namespace) bool {
 	gone, added := diffLists(was.Ports, n.Ports, samePort, portName)
 	for _, p := range added {
 		if slices.ContainsFunc(gone, func(o plan.Port) bool { return o.Name == p.Name }) {
@@ -304,7 +306,7 @@ func (k *Kernel) amendPorts(was, n plan.Namespace) error {
 	}
 
 	for _, p := range gone {
-		names := []string{p.Name, plan.RateName(p.Shaper), plan.SharedRateName(p.Shaper)}
+		names := []string{p.Name, plan.SendLimiterName(p.Shaper), plan.ReceiveLimiterName(p.Shaper)}
 		// Keep the devices that limit the guest's bandwidth if another of its ports still uses them.
 		if slices.ContainsFunc(n.Ports, func(o plan.Port) bool { return o.Shaper == p.Shaper }) {
 			names = names[:1]

@@ -43,7 +43,7 @@ func (v VPC) aclChainsOf(bridges []string) (names []string) {
 //
 // The sender's host routes a packet, and checks the outbound ACL. The inbound ACL is usually left to the destination's
 // host, so that the destination's flow log shows a rejection. There, a packet counts as entering the subnet if it has
-// the source MAC of the VPC's built-in router, and a source address outside the subnet. The MAC is not enough, because
+// the source MAC of the VPCNamespace's built-in router, and a source address outside the subnet. The MAC is not enough, because
 // IPv6 and the packets of services such as load balancers are routed even within a subnet.
 func (n *namespaceBuilder) aclChains() []Chain {
 	find := Chain{Name: chainACL}
@@ -63,7 +63,7 @@ func (n *namespaceBuilder) aclChains() []Chain {
 		// checks the inbound ACL. The destination's host checks it too, until all hosts are recent enough
 		// (ACLsAtSource).
 		atSource := n.vpc.hasRouter(s)
-		if n.hasOverlay(s) && !(atSource && n.host.ACLsAtSource) {
+		if n.canTunnel(s) && !(atSource && n.host.ACLsAtSource) {
 			// Check the packets that another host has routed into the subnet.
 			find.Rules = append(find.Rules, fmt.Sprintf("! -s %s -o %s -m physdev --physdev-in %s --physdev-is-bridged -m mac --mac-source %s -j %s-in",
 				block, br, TunnelName(s.ID), n.routerMAC(), a.ID))
@@ -76,13 +76,13 @@ func (n *namespaceBuilder) aclChains() []Chain {
 			routed = append(routed, fmt.Sprintf("-o %s -j %s-in", br, a.ID))
 			continue
 		}
-		routed = append(routed, fmt.Sprintf("-o %s -m set ! --match-set %s dst -j %s-in", br, n.family.set(setRemote), a.ID))
+		routed = append(routed, fmt.Sprintf("-o %s -m set ! --match-set %s dst -j %s-in", br, n.family.setName(setRemote), a.ID))
 		if n.vpc.hasMiddleboxes() { // a guest that forwards packets in another subnet can send from this subnet's addresses
 			routed = append(routed, fmt.Sprintf("-s %s -o %s -j %s-in", block, br, a.ID))
 		}
 		for _, gateway := range n.unchecked() {
 			if gateway.SubnetID == s.ID { // a NAT gateway here receives the packet, wherever its destination is
-				routed = append(routed, fmt.Sprintf("%s -j %s-in", n.routedTo(gateway), a.ID))
+				routed = append(routed, fmt.Sprintf("%s -j %s-in", n.matchRoutedTo(gateway), a.ID))
 			}
 		}
 	}

@@ -6,7 +6,7 @@ import "fmt"
 // switch).
 //
 // No ARP packet from a guest is ever delivered, so guests cannot spoof ARP. These rules answer the requests for the
-// addresses of the VPC's router and of services such as DNS. The bridge itself answers the requests for other guests'
+// addresses of the VPCNamespace's router and of services such as DNS. The bridge itself answers the requests for other guests'
 // addresses, from a table that Mica fills (proxy ARP).
 func (n *namespaceBuilder) bridgeTables() []Table {
 	arp := []string{}
@@ -23,7 +23,7 @@ func (n *namespaceBuilder) bridgeTables() []Table {
 
 	pre := []string{fmt.Sprintf("-i %s+ -j %s", n.tapPattern(), chainGuest)}
 	if n.usesOverlay() {
-		pre = append(pre, n.tooBigFrames()...)
+		pre = append(pre, n.packetTooBigRules()...)
 	}
 
 	// A guest may send only ARP and IP. The IP packets are checked later.

@@ -8,7 +8,7 @@ import (
 	"slices"
 )
 
-// check validates the VPC, and returns an error if its network namespace cannot be built safely. If leaving out an
+// check validates the VPCNamespace, and returns an error if its network namespace cannot be built safely. If leaving out an
 // invalid item allows no extra traffic, check only removes the item and records a warning. seen collects the names and
 // addresses that must be unique on the whole host.
 func (n *namespaceBuilder) check(seen claims) error {
@@ -30,7 +30,7 @@ func (n *namespaceBuilder) check(seen claims) error {
 		}
 	}
 
-	// local holds the names and addresses that must be unique within the VPC.
+	// local holds the names and addresses that must be unique within the VPCNamespace.
 	local := make(claims, 2*len(v.Interfaces)+2*len(v.Remotes)+len(v.Groups)+len(v.Subnets))
 	for _, s := range v.Subnets {
 		errs = append(errs, n.checkSubnet(s, local))
@@ -55,7 +55,7 @@ func (n *namespaceBuilder) check(seen claims) error {
 }
 
 // checkSubnet validates a subnet's ID, IPv4 block and router address. It reserves the name of the subnet's bridge in
-// local, the names in use in the VPC.
+// local, the names in use in the VPCNamespace.
 func (n *namespaceBuilder) checkSubnet(s Subnet, local claims) error {
 	switch {
 	case !isID(s.ID):
@@ -77,7 +77,7 @@ func (n *namespaceBuilder) checkSubnet(s Subnet, local claims) error {
 }
 
 // checkInterface validates a network interface on this host. It reserves the interface's MAC and private addresses in
-// local (unique in the VPC), and its device name and public addresses in seen (unique on the host).
+// local (unique in the VPCNamespace), and its device name and public addresses in seen (unique on the host).
 func (n *namespaceBuilder) checkInterface(i Interface, local, seen claims) error {
 	s, ok := n.vpc.subnet(i.SubnetID)
 	switch {
@@ -90,7 +90,7 @@ func (n *namespaceBuilder) checkInterface(i Interface, local, seen claims) error
 		return fmt.Errorf("%s: invalid MAC %v", i.ID, i.MAC)
 	case !i.PrivateIP.IsValid():
 		return fmt.Errorf("%s: %v is not a valid guest address in %s", i.ID, i.PrivateIP, s.CIDR)
-	case bytes.Equal(i.MAC, n.router):
+	case bytes.Equal(i.MAC, n.routerHardwareAddr):
 		return fmt.Errorf("%s: MAC %v belongs to the router", i.ID, i.MAC)
 	}
 
@@ -135,12 +135,12 @@ func (n *namespaceBuilder) checkLists(local claims) {
 }
 
 // checkRemotes validates the identifiers (VNIs) of the subnets' tunnels to other hosts. It also removes the invalid
-// entries of Remotes, the VPC's interfaces on other hosts. Such an entry causes only a warning, because bad data about
+// entries of Remotes, the VPCNamespace's interfaces on other hosts. Such an entry causes only a warning, because bad data about
 // another host must not take this host's network down.
 func (n *namespaceBuilder) checkRemotes(local, seen claims) error {
 	var errs []error
 	for _, s := range n.vpc.Subnets {
-		if n.hasOverlay(s) {
+		if n.canTunnel(s) {
 			if s.VNI >= 1<<24 {
 				errs = append(errs, fmt.Errorf("%s: VNI %d does not fit in 24 bits", s.ID, s.VNI))
 			}
@@ -154,7 +154,7 @@ func (n *namespaceBuilder) checkRemotes(local, seen claims) error {
 		switch {
 		case !n.host.Underlay.IsValid():
 			continue
-		case !ok || !n.hasOverlay(s) || !inSubnet(s, r.Addresses()) || !r.Host.Is4() || len(r.MAC) != 6 || r.MAC[0]&1 != 0 || isZero(r.MAC):
+		case !ok || !n.canTunnel(s) || !inSubnet(s, r.Addresses()) || !r.Host.Is4() || len(r.MAC) != 6 || r.MAC[0]&1 != 0 || isZero(r.MAC):
 			n.warn("%s on another host is skipped: its subnet, address, MAC or host is invalid", r.ID)
 		case r.Host == n.host.Underlay:
 			n.warn("%s is skipped: it is listed as remote, but with this host's address", r.ID)
@@ -167,7 +167,7 @@ func (n *namespaceBuilder) checkRemotes(local, seen claims) error {
 		}
 
 		if r.forwards() {
-			n.vpc.skippedForwarders = append(n.vpc.skippedForwarders, r)
+			n.vpc.skippedMiddleboxes = append(n.vpc.skippedMiddleboxes, r)
 		}
 	}
 

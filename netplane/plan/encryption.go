@@ -72,7 +72,7 @@ func (e Encryption) Admission() Admission {
 
 // WireGuardPattern returns the beginning of the names of a host's WireGuard devices. The generation's number follows
 // it.
-func WireGuardPattern(prefix string) string { return linkTag(prefixOrDefault(prefix)) + "wg" }
+func WireGuardPattern(prefix string) string { return shortPrefix(prefixOrDefault(prefix)) + "wg" }
 
 // WireGuardName returns the name of a generation's WireGuard device.
 func WireGuardName(prefix string, generation int64) string {

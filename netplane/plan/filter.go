@@ -7,7 +7,7 @@ import (
 	"slices"
 )
 
-// The names of iptables chains in a VPC's network namespace. Each security group also has an inbound and an outbound
+// The names of iptables chains in a VPCNamespace's network namespace. Each security group also has an inbound and an outbound
 // chain, named by its ID and "-in" or "-out".
 //
 // Some chains serve middleboxes: NAT gateways, and guests that act as routers. Their interfaces have EC2's
@@ -25,9 +25,9 @@ const (
 	chainOutbound  = "outbound"  // translates private source addresses to public ones
 )
 
-// dropUntranslatedFromGateway is the rule that drops packets from outside the VPC that NAT has not translated. Such
+// dropUntranslatedFromGateway is the rule that drops packets from outside the VPCNamespace that NAT has not translated. Such
 // packets were sent directly to a private address, instead of a public one.
-const untranslatedFromGateway = "-i gw -m conntrack ! --ctstate SNAT,DNAT -j DROP"
+const dropUntranslatedFromGateway = "-i gw -m conntrack ! --ctstate SNAT,DNAT -j DROP"
 
 // filterTable returns the iptables table that enforces network ACLs and security groups. INPUT sees the packets for the
 // namespace's own services. FORWARD sees every other packet once on its way between two interfaces, whether it is
@@ -49,8 +49,8 @@ func (n *namespaceBuilder) filterTable() Table {
 	}
 
 	if len(n.vpc.Peerings) > 0 {
-		// A peered VPC may send only to subnets that route their replies back to it.
-		forward = append(forward, "-i px-+ -j "+chainPeered)
+		// A peered VPCNamespace may send only to subnets that route their replies back to it.
+		forward = append(forward, "-i px-+ -j "+chainPeerReturnRoute)
 		if n.usesOverlay() {
 			// A packet that continues to another host is exempt from connection tracking, because its replies never
 			// pass here. That state identifies it.
@@ -72,22 +72,22 @@ func (n *namespaceBuilder) filterTable() Table {
 
 	if n.usesOverlay() {
 		// The sender's host has checked the egress rules, so only the ingress rules remain.
-		forward = append(forward, fromTunnel+" -g "+chainIngress)
+		forward = append(forward, matchFromTunnel+" -g "+chainIngress)
 	}
 	if len(n.vpc.Peerings) > 0 {
-		// The peered VPC's namespace has checked the egress rules.
+		// The peered VPCNamespace's namespace has checked the egress rules.
 		forward = append(forward, "-i px-+ -g "+chainIngress)
 	}
 
 	if n.vpc.InternetGateway {
-		// Packets for the VPC's own addresses must not leave it, even if no subnet contains the address.
+		// Packets for the VPCNamespace's own addresses must not leave it, even if no subnet contains the address.
 		for _, c := range n.vpc.CIDRs {
 			forward = append(forward, fmt.Sprintf("-d %s -o gw -j DROP", c.Masked()))
 		}
 		// Packets from outside must be for a public address and pass the ingress rules. Only interfaces with a public
 		// address may send to the outside.
 		forward = append(forward,
-			untranslatedFromGateway,
+			dropUntranslatedFromGateway,
 			"-i gw -g "+chainIngress,
 			"-o gw -m set ! --match-set public src -j DROP")
 	}
@@ -99,7 +99,7 @@ func (n *namespaceBuilder) filterTable() Table {
 	// it.
 	forward = append(forward,
 		"-j "+chainTransit,
-		"-m set --match-set "+n.family.set(setLocal)+" src -g "+chainEgress)
+		"-m set --match-set "+n.family.setName(setLocal)+" src -g "+chainEgress)
 
 	t := Table{Name: "filter", Family: n.family, Chains: []Chain{
 		{Name: "INPUT", Policy: "DROP", Rules: []string{"-i lo -j ACCEPT", "-i br-+ -j " + chainServices}},
@@ -117,18 +117,18 @@ func (n *namespaceBuilder) filterTable() Table {
 	}
 
 	t.Chains = append(t.Chains,
-		Chain{Name: chainTransit, Rules: n.transitRules()},
-		Chain{Name: chainEgress, Rules: append([]string{isEstablished + " -j " + chainSenderState}, n.jumpToGroups("src", "-out")...)},
+		Chain{Name: chainTransit, Rules: n.fromMiddleboxRules()},
+		Chain{Name: chainEgress, Rules: append([]string{matchEstablished + " -j " + chainSenderState}, n.jumpToGroups("src", "-out")...)},
 		Chain{Name: chainIngress, Rules: n.ingressRules()},
-		Chain{Name: chainDelivered, Rules: n.deliveredRules()})
-	t.Chains = slices.Concat(t.Chains, n.trackingChains(), n.uncheckedChains(), n.gatewayChains6(), acls)
+		Chain{Name: chainDelivered, Rules: n.toMiddleboxRules()})
+	t.Chains = slices.Concat(t.Chains, n.trackingChains(), n.middleboxChains(), n.gatewayChains6(), acls)
 	if len(n.vpc.Peerings) > 0 {
-		t.Chains = append(t.Chains, Chain{Name: chainPeered, Rules: n.peeredRules()})
+		t.Chains = append(t.Chains, Chain{Name: chainPeerReturnRoute, Rules: n.peerReturnRouteRules()})
 	}
 
 	for _, g := range n.vpc.Groups {
 		if g.VPC != "" && g.VPC != n.vpc.ID {
-			continue // a peered VPC's group needs no chains; rules here only match against its members' addresses
+			continue // a peered VPCNamespace's group needs no chains; rules here only match against its members' addresses
 		}
 		t.Chains = append(t.Chains,
 			Chain{Name: g.ID + "-in", Rules: n.groupRules(g.ID, g.Ingress, true)},
@@ -144,7 +144,7 @@ func (n *namespaceBuilder) neverForwarded() (out []string) {
 	if n.family == IPv6 {
 		out = append(out, "-m conntrack --ctstate UNTRACKED -j DROP")
 	}
-	for _, p := range unrouted[n.family] {
+	for _, p := range unroutedRanges[n.family] {
 		out = append(out, fmt.Sprintf("-d %s -j DROP", p), fmt.Sprintf("-s %s -j DROP", p))
 	}
 	return append(out, n.ipv6OnlyRules()...)
@@ -152,12 +152,12 @@ func (n *namespaceBuilder) neverForwarded() (out []string) {
 
 // unroutedRanges lists, by Family, the addresses that are never forwarded: link-local addresses, those of services such
 // as DNS, and IPv6's "::".
-var unrouted = [...][]netip.Prefix{IPv4: {linkLocal}, IPv6: {linkLocal6, Services6, hostPrefix(netip.IPv6Unspecified())}}
+var unroutedRanges = [...][]netip.Prefix{IPv4: {linkLocal}, IPv6: {linkLocal6, Services6, hostPrefix(netip.IPv6Unspecified())}}
 
 // matchRealm returns the iptables match for packets whose route has the given realm. A realm is a number on a route,
 // which Mica uses to identify the next hop. IPv6 routes have no realm, so other rules (Guard6.Hops) store the number in
 // the packet's mark, a field that the kernel keeps with each packet.
-func (n *namespaceBuilder) viaRealm(realm int) string {
+func (n *namespaceBuilder) matchRealm(realm int) string {
 	if n.family == IPv6 {
 		return fmt.Sprintf("-m mark --mark %#x", realm)
 	}
@@ -167,33 +167,33 @@ func (n *namespaceBuilder) viaRealm(realm int) string {
 }
 
 // ingressRules returns the rules that decide whether a packet's receiver may get it. A packet for the outside, a peered
-// VPC or another host is accepted, because any ingress rules are checked there.
+// VPCNamespace or another host is accepted, because any ingress rules are checked there.
 func (n *namespaceBuilder) ingressRules() []string {
 	var out []string
 	if n.vpc.InternetGateway || n.vpc.gateway6.enabled() {
 		out = append(out, "-o gw -j ACCEPT")
 	}
 	if len(n.vpc.Peerings) > 0 {
-		out = append(out, "-o px-+ -j ACCEPT") // the peered VPC checks its own ingress rules
+		out = append(out, "-o px-+ -j ACCEPT") // the peered VPCNamespace checks its own ingress rules
 	}
 
 	out = append(out, "-j "+chainDelivered)
 	if n.usesOverlay() {
 		out = append(out, // the host of the destination, or of the next hop, checks the ingress rules
-			n.viaRealm(realmElsewhere)+" -j ACCEPT",
-			toTunnel+" -j ACCEPT",
-			"-m set --match-set "+n.family.set(setRemote)+" dst -j ACCEPT")
+			n.matchRealm(realmOtherHost)+" -j ACCEPT",
+			matchToTunnel+" -j ACCEPT",
+			"-m set --match-set "+n.family.setName(setRemote)+" dst -j ACCEPT")
 	}
 
 	// Any remaining packet must be for a local interface. It passes if that interface has already admitted the
 	// connection.
 	out = append(out,
-		"-m set ! --match-set "+n.family.set(setLocal)+" dst -j DROP",
-		isEstablished+" -j "+chainReceiverState)
+		"-m set ! --match-set "+n.family.setName(setLocal)+" dst -j DROP",
+		matchEstablished+" -j "+chainReceiverState)
 	if n.vpc.hasMiddleboxes() {
 		// Accept the TCP reset with which a connection was refused, if it returns through a middlebox. conntrack has
 		// forgotten the connection by then, so an ipset remembers the reset.
-		out = append(out, matchRecordedReset(n.resetsOfSources())+" -j ACCEPT")
+		out = append(out, matchRecordedReset(n.sourceResetSet())+" -j ACCEPT")
 	}
 	return append(out, n.jumpToGroups("dst", "-in")...)
 }
@@ -205,7 +205,7 @@ func (n *namespaceBuilder) jumpToGroups(side, suffix string) []string {
 	var out []string
 	for _, g := range n.vpc.Groups {
 		if g.VPC == "" || g.VPC == n.vpc.ID {
-			out = append(out, "-m set --match-set "+n.family.set(g.ID)+" "+side+" -j "+g.ID+suffix)
+			out = append(out, "-m set --match-set "+n.family.setName(g.ID)+" "+side+" -j "+g.ID+suffix)
 		}
 	}
 	return append(out, "-j DROP")
@@ -303,34 +303,34 @@ func (n *namespaceBuilder) rawTable() Table {
 }
 
 // borderRules returns the rules of the raw table that check the addresses of packets from other hosts and from peered
-// VPCs. "local" is the ipset of the VPC's addresses on this host.
+// VPCs. "local" is the ipset of the VPCNamespace's addresses on this host.
 func (n *namespaceBuilder) borderRules() (pre []string) {
-	local := n.family.set(setLocal)
+	local := n.family.setName(setLocal)
 	if n.usesOverlay() {
-		// Another host must not send from the address of an interface on this host. If the VPC has a middlebox, such a
+		// Another host must not send from the address of an interface on this host. If the VPCNamespace has a middlebox, such a
 		// packet may be one that it forwards, so the check is omitted.
 		if !n.vpc.hasMiddleboxes() {
-			pre = append(pre, fromTunnel+" -m set --match-set "+local+" src -j DROP")
+			pre = append(pre, matchFromTunnel+" -m set --match-set "+local+" src -j DROP")
 		}
 
 		// When a packet is too big for a tunnel, the tunnel device sends an ICMP error to the packet's source. If a
 		// guest on this host only forwarded the packet, that source is not local, and the next rules would drop the
 		// error.
 		if len(n.routers()) > 0 {
-			pre = append(pre, tooBig[n.family].icmp(n.family)+fromTunnel+" -j ACCEPT")
+			pre = append(pre, packetTooBigICMP[n.family].icmpMatch(n.family)+matchFromTunnel+" -j ACCEPT")
 		}
 
 		for _, s := range n.vpc.Subnets {
 			// A packet from a tunnel must be for an address on this host, unless the subnet has a middlebox here that
 			// may forward it.
-			if n.hasOverlay(s) && !slices.ContainsFunc(n.unchecked(), func(i Interface) bool { return i.SubnetID == s.ID }) {
+			if n.canTunnel(s) && !slices.ContainsFunc(n.unchecked(), func(i Interface) bool { return i.SubnetID == s.ID }) {
 				pre = append(pre, fmt.Sprintf("-m physdev --physdev-in %s -m set ! --match-set %s dst -j DROP", TunnelName(s.ID), local))
 			}
 		}
 	}
 
 	if len(n.vpc.Peerings) > 0 {
-		pre = append(pre, "-i px-+ -j "+chainPeerOnly)
+		pre = append(pre, "-i px-+ -j "+chainPeerAddresses)
 	}
 	return pre
 }
@@ -341,7 +341,7 @@ func (n *namespaceBuilder) rawChains() (out []Chain) {
 		out = append(out, Chain{Name: chainPorts, Rules: n.portRules()})
 	}
 	if len(n.vpc.Peerings) > 0 {
-		out = append(out, Chain{Name: chainPeerOnly, Rules: n.peerOnlyRules()})
+		out = append(out, Chain{Name: chainPeerAddresses, Rules: n.peerAddressRules()})
 	}
 	return out
 }
@@ -362,7 +362,7 @@ func (n *namespaceBuilder) portRules() []string {
 
 // natTable returns the iptables table that implements the internet gateway. DNAT rewrites a public destination address
 // to the private one, and SNAT rewrites a private source address to the public one. A packet to another guest's public
-// address leaves the VPC and enters it again, so the receiver sees the sender's public address, as on EC2.
+// address leaves the VPCNamespace and enters it again, so the receiver sees the sender's public address, as on EC2.
 func (n *namespaceBuilder) natTable() Table {
 	t := Table{Name: "nat", Family: n.family, Chains: []Chain{
 		{Name: "PREROUTING", Policy: "ACCEPT", Rules: []string{"-i gw -j " + chainInbound}},
@@ -391,11 +391,11 @@ func (n *namespaceBuilder) natTable() Table {
 // result does not depend on whether other hosts have interfaces now, so launching an instance on another host changes
 // no rule.
 func (n *namespaceBuilder) usesOverlay() bool {
-	return slices.ContainsFunc(n.vpc.Subnets, n.hasOverlay)
+	return slices.ContainsFunc(n.vpc.Subnets, n.canTunnel)
 }
 
 // knownGroups returns the IDs of the interface's security groups, sorted, without duplicates and without groups that
-// the VPC's input does not define.
+// the VPCNamespace's input does not define.
 func (n *namespaceBuilder) knownGroups(i Interface) []string {
 	return slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(i.Groups))), func(g string) bool {
 		return !n.definedGroups[g]

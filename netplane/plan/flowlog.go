@@ -5,13 +5,13 @@ import (
 	"strings"
 )
 
-// RejectLogGroup is the number of the NFLOG group, a channel from which Mica reads a VPC's dropped packets for its flow
+// RejectLogGroup is the number of the NFLOG group, a channel from which Mica reads a VPCNamespace's dropped packets for its flow
 // logs. NFLOG is the iptables action that copies packets to a program.
-const RejectGroup = 5
+const RejectLogGroup = 5
 
 // RejectLogBytes is the maximum number of bytes that are copied from each dropped packet. It leaves room for IPv6
 // extension headers.
-const RejectSize = 128
+const RejectLogBytes = 128
 
 // logRejects returns the table with an NFLOG rule before every rule that drops a forwarded packet. The log is derived
 // from the finished rules, so it always matches what is dropped. To keep the cost low, the kernel copies only the
@@ -19,9 +19,9 @@ const RejectSize = 128
 func logRejects(t Table) Table {
 	size := 64
 	if t.Family == IPv6 {
-		size = RejectSize
+		size = RejectLogBytes
 	}
-	show := fmt.Sprintf("-j NFLOG --nflog-group %d --nflog-size %d --nflog-threshold 16", RejectGroup, size)
+	show := fmt.Sprintf("-j NFLOG --nflog-group %d --nflog-size %d --nflog-threshold 16", RejectLogGroup, size)
 
 	out := Table{Name: t.Name, Family: t.Family}
 	for _, c := range t.Chains {

@@ -22,7 +22,7 @@ const (
 	chainReturned  = "returned"  // filter table: applies network ACLs to replies on their way to a node
 )
 
-// mark returns the node's connection mark. It is the node's address as a number, so it is unique in the VPC and the
+// mark returns the node's connection mark. It is the node's address as a number, so it is unique in the VPCNamespace and the
 // same on all hosts.
 func (f Forwarder) mark() uint32 { return binary.BigEndian.Uint32(f.PrivateIP.AsSlice()) }
 
@@ -45,7 +45,7 @@ func (f Forwarder) tunnelMAC() net.HardwareAddr {
 	return append(net.HardwareAddr{0x0e, 0}, f.PrivateIP.AsSlice()...)
 }
 
-// buildForwarders adds to the VPC's IPv4 firewall the rules for the load balancer nodes that keep their clients'
+// buildForwarders adds to the VPCNamespace's IPv4 firewall the rules for the load balancer nodes that keep their clients'
 // addresses.
 func (n *namespaceBuilder) buildForwarders() {
 	var all []Forwarder
@@ -77,9 +77,9 @@ func (n *namespaceBuilder) buildForwarders() {
 
 	for _, f := range all {
 		if at := slices.IndexFunc(n.vpc.Interfaces, func(i Interface) bool { return i.ID == f.ID && i.Balancer }); at >= 0 {
-			n.localForwarder(f, n.vpc.Interfaces[at])
+			n.addLocalForwarder(f, n.vpc.Interfaces[at])
 		} else {
-			n.remoteForwarder(f)
+			n.addRemoteForwarder(f)
 		}
 		n.admitByGroup(f)
 	}
@@ -88,7 +88,7 @@ func (n *namespaceBuilder) buildForwarders() {
 
 // addLocalForwarder adds the rules for a load balancer node on this host, whose interface is i. They let it send from
 // any address, within the egress rules of its security groups, and receive the replies.
-func (n *namespaceBuilder) localForwarder(f Forwarder, i Interface) {
+func (n *namespaceBuilder) addLocalForwarder(f Forwarder, i Interface) {
 	filter, raw, mangle := tableNamed(n.out.Tables, "filter"), tableNamed(n.out.Tables, "raw"), tableNamed(n.out.Tables, "mangle")
 	from := "-m physdev --physdev-in " + n.tap(i)
 
@@ -97,7 +97,7 @@ func (n *namespaceBuilder) localForwarder(f Forwarder, i Interface) {
 	guest := raw.chain(chainGuest)
 	pairCheck := slices.IndexFunc(guest.Rules, func(r string) bool { return strings.HasPrefix(r, "-i br-") })
 	guest.Rules = slices.Insert(guest.Rules, pairCheck, from+" -j ACCEPT")
-	mangle.add(chainMark, fmt.Sprintf("! -s %s/32 %s %s", f.PrivateIP, from, f.setMark()))
+	mangle.add(chainMark, fmt.Sprintf("! -s %s/32 %s %s", f.PrivateIP, from, f.setMarkRule()))
 
 	// The source address is the client's, so recognize the node by its device and its mark, and apply its security
 	// groups.
@@ -135,13 +135,13 @@ func (n *namespaceBuilder) localForwarder(f Forwarder, i Interface) {
 
 // addRemoteForwarder adds the rules for a load balancer node on another host, whose packets are recognized by its
 // tunnelMAC.
-func (n *namespaceBuilder) remoteForwarder(f Forwarder) {
+func (n *namespaceBuilder) addRemoteForwarder(f Forwarder) {
 	if !n.usesOverlay() {
 		return
 	}
 	filter, from := tableNamed(n.out.Tables, "filter"), "-m physdev --physdev-in vx-+ -m mac --mac-source "+f.tunnelMAC().String()
 	tableNamed(n.out.Tables, "raw").add(chainFromNode, from+" -j ACCEPT")
-	tableNamed(n.out.Tables, "mangle").add(chainMark, from+" "+f.setMark())
+	tableNamed(n.out.Tables, "mangle").add(chainMark, from+" "+f.setMarkRule())
 
 	// Apply the inbound ACLs to the node's packets. The usual rule misses them, because it recognizes a routed packet
 	// by the router's source MAC, which tunnelMAC has replaced.
@@ -154,7 +154,7 @@ func (n *namespaceBuilder) remoteForwarder(f Forwarder) {
 }
 
 // setMarkRule returns the end of an iptables rule that gives the node's mark to a connection that has no mark yet.
-func (f Forwarder) setMark() string {
+func (f Forwarder) setMarkRule() string {
 	return fmt.Sprintf("-m connmark --mark 0x0 -j CONNMARK --set-xmark %#x/0xffffffff", f.mark())
 }
 
@@ -259,7 +259,7 @@ func (j evaluator) forwarder() (Forwarder, bool) {
 
 // allowsForwarded evaluates a flow that the load balancer node f has opened for a client, by the node's egress rules
 // and the target's ingress rules.
-func (j evaluator) forwarded(f Forwarder) Verdict {
+func (j evaluator) allowsForwarded(f Forwarder) Verdict {
 	if node, here := j.byAddress(f.PrivateIP); here && j.allowingRule(node, j.flow.Dst, false) == "" {
 		return deny("no egress rule of %s allows it", node.ID)
 	}

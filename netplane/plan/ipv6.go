@@ -21,27 +21,27 @@ var (
 	DHCPServers6 = netip.MustParseAddr("ff02::1:2")
 
 	linkLocal6 = netip.MustParsePrefix("fe80::/10")
-	// peerNextHop6 is the next hop of IPv6 routes to a peered VPC. No device has this address.
+	// peerNextHop6 is the next hop of IPv6 routes to a peered VPCNamespace. No device has this address.
 	peerNextHop6 = netip.MustParseAddr("fe80::3")
 )
 
 // Guard6 is the part of IPv6 filtering that ip6tables cannot express. The kernel package writes it as nftables rules.
 type Guard6 struct {
-	Taps   string           // the names of the guests' tap devices begin with this
-	Router net.HardwareAddr // the MAC with which every neighbour solicitation (IPv6's ARP request) is answered
+	TapPrefix string           // the names of the guests' tap devices begin with this
+	RouterMAC net.HardwareAddr // the MAC with which every neighbour solicitation (IPv6's ARP request) is answered
 	// Bridges are the bridges of the subnets that have an IPv6 block.
 	Bridges []string
 	// PortAddresses list the addresses that each guest's bridge port may send from and receive for.
-	Owners []Owner
+	PortAddresses []PortAddress
 	// UncheckedPorts are the bridge ports that may use any address (no SourceDestCheck).
-	Unchecked []string
+	UncheckedPorts []string
 	// Hops give each routed packet a number (mark) that identifies its next hop, so that firewall rules can tell which
 	// interface receives it. IPv4 routes can carry such a number (a realm), but IPv6 routes cannot.
 	Hops []HopMark
 }
 
 // PortAddress is a guest's bridge port with one of its addresses (a /128) or delegated prefixes.
-type Owner struct {
+type PortAddress struct {
 	Port   string // the device's name
 	Prefix netip.Prefix
 }
@@ -64,11 +64,11 @@ func linkLocalOf(mac net.HardwareAddr) netip.Addr {
 	return netip.AddrFrom16([16]byte{0xfe, 0x80, 8: mac[0] ^ 2, mac[1], mac[2], 0xff, 0xfe, mac[3], mac[4], mac[5]})
 }
 
-// buildIPv6 runs a second builder over the VPC's IPv6 addresses and rules, and adds the result to the namespace. IPv6
+// buildIPv6 runs a second builder over the VPCNamespace's IPv6 addresses and rules, and adds the result to the namespace. IPv6
 // uses the devices that were planned for IPv4. root gets the host's side of the internet gateway.
 func (n *namespaceBuilder) buildIPv6(root *HostNamespace) {
 	six := &namespaceBuilder{
-		host: n.host, family: IPv6, vpc: n.out.VPC.view(IPv6), out: n.out, spansHosts: n.spansHosts, tapPrefix: n.tapPrefix, router: n.router, definedGroups: n.definedGroups, peerGroups: n.peerGroups,
+		host: n.host, family: IPv6, vpc: n.out.VPC.view(IPv6), out: n.out, spansHosts: n.spansHosts, tapPrefix: n.tapPrefix, routerHardwareAddr: n.routerHardwareAddr, definedGroups: n.definedGroups, peerGroups: n.peerGroups,
 	}
 	six.uncheckedInterfaces, six.members = six.vpc.unchecked(), six.vpc.groupMembers()
 
@@ -123,7 +123,7 @@ func withIPv6(list []Sysctl, forwarding string) []Sysctl {
 // because they hold delegated prefixes as well as addresses.
 func (n *namespaceBuilder) sets6() []Set {
 	set := func(name string, addrs []netip.Addr, prefixes []netip.Prefix) Set {
-		s := Set{Name: IPv6.set(name), Type: SetHashNet, Family: IPv6, Members: make([]Member, 0, len(addrs)+len(prefixes))}
+		s := Set{Name: IPv6.setName(name), Type: SetHashNet, Family: IPv6, Members: make([]Member, 0, len(addrs)+len(prefixes))}
 		for _, a := range addrs {
 			s.Members = append(s.Members, Member{IP: a})
 		}
@@ -154,14 +154,14 @@ func (n *namespaceBuilder) sets6() []Set {
 	}
 
 	for _, l := range n.referencedPrefixLists() {
-		out = append(out, Set{Name: IPv6.set(l), Type: SetHashNet, Family: IPv6, Members: n.listMembers(l)})
+		out = append(out, Set{Name: IPv6.setName(l), Type: SetHashNet, Family: IPv6, Members: n.prefixListMembers(l)})
 	}
 	sortMembers(out)
 	return out
 }
 
 // groupPrefixes returns the delegated IPv6 prefixes in each security group, by group ID. It finds none in the IPv4 copy
-// that VPC.view makes.
+// that VPCNamespace.view makes.
 func (v VPC) groupPrefixes() map[string][]netip.Prefix {
 	out := map[string][]netip.Prefix{}
 	for _, i := range v.Interfaces {
@@ -191,9 +191,9 @@ func (v VPC) groupPrefixes() map[string][]netip.Prefix {
 // isDelegated reports whether p has the form of a delegated prefix.
 func isDelegated(p netip.Prefix) bool { return p.Bits() == DelegatedBits && p == p.Masked() }
 
-// guard6 returns the VPC's Guard6, from its subnets, local interfaces and routes.
+// guard6 returns the VPCNamespace's Guard6, from its subnets, local interfaces and routes.
 func (n *namespaceBuilder) guard6() *Guard6 {
-	g := &Guard6{Taps: n.tapPrefix, Router: n.router}
+	g := &Guard6{TapPrefix: n.tapPrefix, RouterMAC: n.routerHardwareAddr}
 	for _, s := range n.vpc.Subnets {
 		g.Bridges = append(g.Bridges, BridgeName(s.ID))
 	}
@@ -201,20 +201,20 @@ func (n *namespaceBuilder) guard6() *Guard6 {
 	for _, i := range n.vpc.Interfaces {
 		port := n.tap(i)
 		for _, a := range i.IPv6 {
-			g.Owners = append(g.Owners, Owner{port, hostPrefix(a)})
+			g.PortAddresses = append(g.PortAddresses, PortAddress{port, hostPrefix(a)})
 		}
 		for _, p := range i.Prefixes6 {
-			g.Owners = append(g.Owners, Owner{port, p})
+			g.PortAddresses = append(g.PortAddresses, PortAddress{port, p})
 		}
 		if !i.SourceDestCheck {
-			g.Unchecked = append(g.Unchecked, port)
+			g.UncheckedPorts = append(g.UncheckedPorts, port)
 		}
 	}
 
 	realms := n.realms()
 	for _, id := range sortedKeys(n.vpc.routeTargets()) {
 		via, _, _ := n.vpc.nextHop(id)
-		g.Hops = append(g.Hops, HopMark{via, cmp.Or(realms[id], realmElsewhere)})
+		g.Hops = append(g.Hops, HopMark{via, cmp.Or(realms[id], realmOtherHost)})
 	}
 	return g
 }
@@ -246,7 +246,7 @@ func (n *namespaceBuilder) buildAddresses6() {
 
 // buildNeighbours6 adds the neighbour (address to MAC) entries of all interfaces, and the routes to their delegated
 // prefixes. Those routes are only in the main routing table, to which each subnet's own table passes lookups for
-// destinations in the VPC.
+// destinations in the VPCNamespace.
 func (n *namespaceBuilder) buildNeighbours6() {
 	routers := n.vpc.routeTargets()
 	add := func(id, bridge string, mac net.HardwareAddr, addrs []netip.Addr, prefixes []netip.Prefix) {
@@ -279,7 +279,7 @@ func (n *namespaceBuilder) buildNeighbours6() {
 func outputRules6() []string {
 	return []string{
 		"-d ff00::/8 -j DROP",
-		fmt.Sprintf("-o br-+ -m set ! --match-set %s dst -j DROP", IPv6.set(setLocal)),
+		fmt.Sprintf("-o br-+ -m set ! --match-set %s dst -j DROP", IPv6.setName(setLocal)),
 	}
 }
 
@@ -318,7 +318,7 @@ func (n *namespaceBuilder) rawTable6() Table {
 }
 
 // withIPv6 gives the namespace of a load balancer or an endpoint the IPv6 addresses of its interface i, and an IPv6
-// firewall. v is the interface's VPC.
+// firewall. v is the interface's VPCNamespace.
 func (b ServiceNamespace) withIPv6(v VPC, i Interface) ServiceNamespace {
 	if i.NAT || len(i.IPv6) == 0 {
 		return b
@@ -328,7 +328,7 @@ func (b ServiceNamespace) withIPv6(v VPC, i Interface) ServiceNamespace {
 	b.IPv6 = i.IPv6
 
 	input := []string{"-i lo -j ACCEPT", "-m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT"}
-	switch { // security groups are checked in the VPC's namespace
+	switch { // security groups are checked in the VPCNamespace's namespace
 	case i.Balancer && i.DenyInternet6:
 		inside := slices.Clone(v.CIDRs6)
 		for _, p := range v.Peerings {
@@ -351,7 +351,7 @@ func (b ServiceNamespace) withIPv6(v VPC, i Interface) ServiceNamespace {
 	return b
 }
 
-// Network returns the addresses, routes and neighbour entries of the service's link to its VPC.
+// Network returns the addresses, routes and neighbour entries of the service's link to its VPCNamespace.
 func (b ServiceNamespace) Network() Namespace {
 	n := Namespace{Name: b.Name, Addresses: []Address{{b.Link.Name, b.Address}}, Routes: []Route{b.Route}, Neighbours: []Neighbour{b.Router}}
 	for _, a := range b.IPv6 {

@@ -59,7 +59,7 @@ func mustBuild(t *testing.T, h plan.Host) plan.Desired {
 	return d
 }
 
-// IPv6 routes, ACL entries, list entries and addresses have no effect until the VPC has a block.
+// IPv6 routes, ACL entries, list entries and addresses have no effect until the VPCNamespace has a block.
 func TestIPv6InputWithoutABlockChangesNothing(t *testing.T) {
 	h := shop()
 	v := &h.VPCs[0]
@@ -113,8 +113,8 @@ func TestInvalidIPv6IsSkipped(t *testing.T) {
 			if len(d.Namespaces) != 1 || !strings.Contains(strings.Join(d.Warnings, "\n"), tt.want) {
 				t.Fatalf("want a plan and the warning %q, got\n%s", tt.want, d)
 			}
-			if g := d.Namespaces[0].Guard6; g != nil && slices.ContainsFunc(g.Owners, func(o plan.Owner) bool { return o.Port == "micatbbbbbbbb2" }) {
-				t.Errorf("the database can still send: %v", g.Owners)
+			if g := d.Namespaces[0].Guard6; g != nil && slices.ContainsFunc(g.PortAddresses, func(o plan.PortAddress) bool { return o.Port == "micatbbbbbbbb2" }) {
+				t.Errorf("the database can still send: %v", g.PortAddresses)
 			}
 		})
 	}
@@ -139,7 +139,7 @@ func TestAmendedKeepsIPv6OutsideTheShare(t *testing.T) {
 		}
 		return mustBuild(t, h)
 	}
-	if !plan.SameShape(with(), with(added)) || plan.SameShape(mustBuild(t, shop()), mustBuild(t, dualShop())) {
+	if !plan.CanApplyDelta(with(), with(added)) || plan.CanApplyDelta(mustBuild(t, shop()), mustBuild(t, dualShop())) {
 		t.Error("a new member must keep the shape, and a new block must change it")
 	}
 	if diff := plan.Differences(with(bystander).WithDelta(with(), with(added)), with(bystander, added)); len(diff) > 0 {

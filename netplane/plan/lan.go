@@ -9,7 +9,7 @@ import (
 	"strings"
 )
 
-// LANInterface is a local network interface, which connects a guest directly to a physical LAN instead of a VPC.
+// LANInterface is a local network interface, which connects a guest directly to a physical LAN instead of a VPCNamespace.
 type LANInterface struct {
 	ID  string // eni-...
 	MAC net.HardwareAddr
@@ -41,14 +41,14 @@ type VLANLink struct {
 
 // LANPort connects one guest to a LAN. It is a bridge between two devices: the guest's tap, and an uplink to the LAN.
 type LANPort struct {
-	ENI         string           // the interface's ID
-	Tap         string           // the name of the host's end of the guest's network card
-	MAC         net.HardwareAddr // the guest's
-	Bridge      Link
-	Uplink      Link     // a macvlan or a veth (a virtual cable); Name is empty while disconnected
-	Device      HostLink // the host's device that Uplink is attached to, directly or through VLAN
-	VLAN        string   // the name of the VLANLink that Uplink is attached to, if any
-	Unconnected string   // why there is no uplink
+	ENI              string           // the interface's ID
+	Tap              string           // the name of the host's end of the guest's network card
+	MAC              net.HardwareAddr // the guest's
+	Bridge           Link
+	Uplink           Link     // a macvlan or a veth (a virtual cable); Name is empty while disconnected
+	Device           HostLink // the host's device that Uplink is attached to, directly or through VLAN
+	VLAN             string   // the name of the VLANLink that Uplink is attached to, if any
+	DisconnectReason string   // why there is no uplink
 }
 
 // KindMacvlan is the Link kind of a macvlan, a virtual device that adds a second MAC address to a physical device.
@@ -58,13 +58,13 @@ const KindMacvlan = "macvlan"
 func LANNamespaceName(prefix string) string { return prefixOrDefault(prefix) + "-lan" }
 
 // lanVethNamePrefix returns the beginning of the names of the veths that Mica attaches to the host's existing bridges.
-func lanPeerPattern(prefix string) string { return linkTag(prefixOrDefault(prefix)) + "l" }
+func lanVethNamePrefix(prefix string) string { return shortPrefix(prefixOrDefault(prefix)) + "l" }
 
 // LANAcceptRules returns the iptables FORWARD rules that accept packets to and from the veths that Mica attaches to the
 // host's existing bridges.
 func LANAcceptRules(prefix string) (rules [][]string) {
 	for _, direction := range []string{"--physdev-in", "--physdev-out"} {
-		rules = append(rules, []string{"-m", "physdev", direction, lanPeerPattern(prefix) + "+", "--physdev-is-bridged", "-j", "ACCEPT"})
+		rules = append(rules, []string{"-m", "physdev", direction, lanVethNamePrefix(prefix) + "+", "--physdev-is-bridged", "-j", "ACCEPT"})
 	}
 	return rules
 }
@@ -81,7 +81,7 @@ func BuildLANs(prefix string, interfaces []LANInterface, links HostLinks) LANNam
 			Bridge: Link{Name: "br-" + idSuffix(i.ID, 11), Kind: KindBridge, MAC: lanMAC(0xfa, i.ID), MTU: 1500},
 		}
 		out.connect(&p, prefix, i, links)
-		rules = append(rules, p.filter(i.SourceDestCheck)...)
+		rules = append(rules, p.ebtablesRules(i.SourceDestCheck)...)
 		out.Ports = append(out.Ports, p)
 	}
 
@@ -98,13 +98,13 @@ func BuildLANs(prefix string, interfaces []LANInterface, links HostLinks) LANNam
 // impossible, it records the reason in the port.
 func (n *LANNamespace) connect(p *LANPort, prefix string, i LANInterface, links HostLinks) {
 	if i.LAN.Device == "" {
-		p.Unconnected = "the LAN is not granted to the instance's account, or this host does not have the LAN"
+		p.DisconnectReason = "the LAN is not granted to the instance's account, or this host does not have the LAN"
 		return
 	}
 
 	device, needsVLAN, err := i.LAN.resolve(links)
 	if err != nil {
-		p.Unconnected = err.Error()
+		p.DisconnectReason = err.Error()
 		return
 	}
 
@@ -114,7 +114,7 @@ func (n *LANNamespace) connect(p *LANPort, prefix string, i LANInterface, links 
 		// high MAC, which leaves that bridge's MAC unchanged.
 		p.Uplink = Link{
 			Name: "ve-" + idSuffix(i.ID, 11), Kind: KindVeth, MTU: device.MTU,
-			Peer: lanPeerPattern(prefix) + idSuffix(i.ID, 9), PeerMAC: lanMAC(0xfe, i.ID),
+			Peer: lanVethNamePrefix(prefix) + idSuffix(i.ID, 9), PeerMAC: lanMAC(0xfe, i.ID),
 		}
 		n.HostAcceptRules = LANAcceptRules(prefix)
 		return
@@ -132,7 +132,7 @@ func (n *LANNamespace) connect(p *LANPort, prefix string, i LANInterface, links 
 }
 
 // ebtablesRules returns the ebtables rules for the frames that the guest sends.
-func (p *LANPort) filter(sourceDestCheck bool) []string {
+func (p *LANPort) ebtablesRules(sourceDestCheck bool) []string {
 	// Drop spanning tree frames (BPDUs), because many switches react to them by turning off the host's port. BGA is
 	// ebtables' name for their standard destination, and the second address is that of per-VLAN spanning tree.
 	matches := []string{"-d BGA", "-d 01:00:0c:cc:cc:cd"}
@@ -182,7 +182,7 @@ func (n LANNamespace) Port(tap string) (LANPort, bool) {
 // Objects lists the kernel objects of one LANPort, with the commands that show them.
 func (n LANNamespace) Objects(p LANPort) []Object {
 	link := func(kind, name string) Object {
-		return Object{Kind: kind, Name: name, Check: []string{"ip", "-n", n.Name, "-d", "link", "show", "dev", name}}
+		return Object{Kind: kind, Name: name, ShowCommand: []string{"ip", "-n", n.Name, "-d", "link", "show", "dev", name}}
 	}
 	out := []Object{link("tap", p.Tap), link("bridge", p.Bridge.Name)}
 	if p.Uplink.Name != "" {
@@ -191,7 +191,7 @@ func (n LANNamespace) Objects(p LANPort) []Object {
 	if p.VLAN != "" {
 		out = append(out, link("vlan", p.VLAN))
 	}
-	return append(out, Object{Kind: "chain", Name: "FORWARD", Check: []string{"ip", "netns", "exec", n.Name, "ebtables", "-L", "FORWARD", "--Lc"}})
+	return append(out, Object{Kind: "chain", Name: "FORWARD", ShowCommand: []string{"ip", "netns", "exec", n.Name, "ebtables", "-L", "FORWARD", "--Lc"}})
 }
 
 // String returns the plan as text, with a line for each object.
@@ -204,7 +204,7 @@ func (n LANNamespace) String() string {
 		fmt.Fprintf(&b, "  vlan %s id %d on %s\n", v.Name, v.ID, v.Parent.Name)
 	}
 	for _, p := range n.Ports {
-		fmt.Fprintf(&b, "  port %s of %s in %s mac %s mtu %d: %s\n", p.Tap, p.ENI, p.Bridge.Name, p.MAC, p.Bridge.MTU, p.Connection())
+		fmt.Fprintf(&b, "  port %s of %s in %s mac %s mtu %d: %s\n", p.Tap, p.ENI, p.Bridge.Name, p.MAC, p.Bridge.MTU, p.DescribeConnection())
 	}
 	for _, rule := range n.HostAcceptRules {
 		fmt.Fprintf(&b, "host FORWARD %s\n", strings.Join(rule, " "))
@@ -213,12 +213,12 @@ func (n LANNamespace) String() string {
 }
 
 // DescribeConnection says how the guest reaches its LAN, or why it does not.
-func (p LANPort) Connection() string {
+func (p LANPort) DescribeConnection() string {
 	switch p.Uplink.Kind {
 	case KindVeth:
 		return fmt.Sprintf("veth %s to %s in %s", p.Uplink.Name, p.Uplink.Peer, p.Device.Name)
 	case KindMacvlan:
 		return fmt.Sprintf("macvlan %s on %s", p.Uplink.Name, cmp.Or(p.VLAN, p.Device.Name))
 	}
-	return "not connected: " + p.Unconnected
+	return "not connected: " + p.DisconnectReason
 }

@@ -14,18 +14,18 @@ type LAN struct {
 
 // HostLink is a network device in the host's own namespace.
 type HostLink struct {
-	Name, Kind string // Kind is the device's type, such as "bridge" or "vlan"
-	Index, MTU int
-	Master     int // index of the bridge or bond that this device is a member of; 0 if none
-	Parent     int // index of the device that a VLAN or macvlan device is on; 0 if in another namespace
-	Lower      int // like Parent, but also set if that device is in another namespace
-	VLAN       int // the ID of a VLAN device
-	RPFilter   int // reverse path filtering (the sysctl rp_filter): 0 is off, 1 is strict and 2 is loose
-	Ethernet   bool
-	Wireless   bool
-	Up         bool // the device is enabled (`ip link set up`)
-	Carrier    bool // the device has a signal, as when a cable is plugged in
-	Addresses  []netip.Prefix
+	Name, Kind           string // Kind is the device's type, such as "bridge" or "vlan"
+	Index, MTU           int
+	Master               int // index of the bridge or bond that this device is a member of; 0 if none
+	Parent               int // index of the device that a VLAN or macvlan device is on; 0 if in another namespace
+	ParentInAnyNamespace int // like Parent, but also set if that device is in another namespace
+	VLAN                 int // the ID of a VLAN device
+	RPFilter             int // reverse path filtering (the sysctl rp_filter): 0 is off, 1 is strict and 2 is loose
+	Ethernet             bool
+	Wireless             bool
+	Up                   bool // the device is enabled (`ip link set up`)
+	Carrier              bool // the device has a signal, as when a cable is plugged in
+	Addresses            []netip.Prefix
 }
 
 // HostLinks are all devices of a host.
@@ -88,8 +88,8 @@ func (l LAN) Check(links HostLinks) (needsVLAN bool, err error) {
 
 // UnderlayWarning describes how guests on the LAN could send frames into the underlay, the network that carries the
 // tunnels between hosts. underlay is the host's address there. The result is "" if the host's devices show no such
-// path. Tunnels trust source addresses, so such a guest could inject packets into any VPC.
-func (l LAN) Exposure(links HostLinks, underlay netip.Addr) string {
+// path. Tunnels trust source addresses, so such a guest could inject packets into any VPCNamespace.
+func (l LAN) UnderlayWarning(links HostLinks, underlay netip.Addr) string {
 	device, needsVLAN, err := l.resolve(links)
 	carrier, found := links.find(func(x HostLink) bool {
 		return slices.ContainsFunc(x.Addresses, func(p netip.Prefix) bool { return p.Addr() == underlay })
@@ -101,11 +101,11 @@ func (l LAN) Exposure(links HostLinks, underlay netip.Addr) string {
 
 	const risk = "could forge the tunnel packets between hosts, and so bypass the security groups of every VPC"
 	sameSubnet := slices.ContainsFunc(device.Addresses, func(p netip.Prefix) bool { return p.Contains(underlay) })
-	if sameSubnet || carrier.segment() == device.segment() {
+	if sameSubnet || carrier.untaggedDeviceIndex() == device.untaggedDeviceIndex() {
 		return fmt.Sprintf("%s is on the cluster's underlay network (%s), so guests on this LAN %s", device.Name, underlay, risk)
 	}
 
-	if vlan := links.vlanBelow(carrier, device); vlan != 0 && device.Kind == KindBridge {
+	if vlan := links.vlanOnSameTrunk(carrier, device); vlan != 0 && device.Kind == KindBridge {
 		return fmt.Sprintf("the bridge %s is on a trunk that carries the cluster's underlay (%s, VLAN %d), so guests without "+
 			"source/destination checks %s", device.Name, underlay, vlan, risk)
 	}
@@ -121,7 +121,7 @@ func (l LAN) Exposure(links HostLinks, underlay netip.Addr) string {
 
 // untaggedDeviceIndex returns the index of the device that carries l's untagged frames. That is l itself, unless l is a
 // macvlan, which adds a MAC address to its parent device.
-func (l HostLink) segment() int {
+func (l HostLink) untaggedDeviceIndex() int {
 	if l.Kind == KindMacvlan && l.Parent != 0 {
 		return l.Parent
 	}
@@ -131,7 +131,7 @@ func (l HostLink) segment() int {
 // vlanOnSameTrunk returns the ID of a VLAN that the device upper uses, if that VLAN's tagged frames also pass through
 // bridge. It returns 0 if there is none. The VLAN device can be upper or a member of upper. Its parent can be bridge or
 // a member of bridge.
-func (h HostLinks) vlanBelow(upper, bridge HostLink) int {
+func (h HostLinks) vlanOnSameTrunk(upper, bridge HostLink) int {
 	for _, l := range h {
 		if l.VLAN == 0 || (l.Index != upper.Index && l.Master != upper.Index) {
 			continue

@@ -92,13 +92,13 @@ func TestLANChecks(t *testing.T) {
 		if _, err := c.lan.Check(homeServer()); err != nil {
 			problem = err.Error()
 		}
-		warning := c.lan.Exposure(homeServer(), addr("10.1.0.5"))
+		warning := c.lan.UnderlayWarning(homeServer(), addr("10.1.0.5"))
 		for _, x := range [][2]string{{problem, c.problem}, {warning, c.warning}} {
 			if got, want := x[0], x[1]; (got == "") != (want == "") || !strings.Contains(got, want) {
 				t.Errorf("%+v: got %q, want %q", c.lan, got, want)
 			}
 		}
-		if warning := c.lan.Exposure(homeServer(), netip.Addr{}); warning != "" {
+		if warning := c.lan.UnderlayWarning(homeServer(), netip.Addr{}); warning != "" {
 			t.Errorf("%+v without an underlay: %s", c.lan, warning)
 		}
 	}
@@ -119,7 +119,7 @@ func TestLANReachesUnderlayThroughAnotherDevice(t *testing.T) {
 		{device: plan.HostLink{RPFilter: 1, Kind: plan.KindMacvlan, Parent: 3}, warns: true}, // on the underlay's device
 	} {
 		c.device.Name, c.device.Index, c.device.Ethernet = "lan0", 30, true
-		got := plan.LAN{Device: "lan0", VLAN: c.vlan}.Exposure(append(homeServer(), c.device), addr("10.1.0.5"))
+		got := plan.LAN{Device: "lan0", VLAN: c.vlan}.UnderlayWarning(append(homeServer(), c.device), addr("10.1.0.5"))
 		if (got != "") != c.warns {
 			t.Errorf("%+v: got the warning %q", c, got)
 		}

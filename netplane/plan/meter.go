@@ -9,22 +9,22 @@ import (
 	"strings"
 )
 
-// Meter describes the data transfer that a VPC's namespace counts for usage reports: traffic between availability zones
+// Meter describes the data transfer that a VPCNamespace's namespace counts for usage reports: traffic between availability zones
 // and through NAT gateways. Traffic through the internet gateway is counted too, but its device has a fixed name and so
 // needs no field here.
 type Meter struct {
-	Zones map[string][]string // the names of the subnets' bridges, by availability zone
-	Peers []MeteredPeer       // peered VPCs' subnets to which traffic may cross zones
-	NATs  []net.HardwareAddr  // the MACs of the NAT gateways on this host
+	Zones          map[string][]string // the names of the subnets' bridges, by availability zone
+	Peers          []MeteredPeer       // peered VPCs' subnets to which traffic may cross zones
+	NATGatewayMACs []net.HardwareAddr  // the MACs of the NAT gateways on this host
 }
 
-// MeteredPeer is a subnet of a peered VPC.
+// MeteredPeer is a subnet of a peered VPCNamespace.
 type MeteredPeer struct {
-	Link, Zone string       // the device that leads to that VPC, and the subnet's availability zone
+	Link, Zone string       // the device that leads to that VPCNamespace, and the subnet's availability zone
 	Block      netip.Prefix // the subnet's IPv4 or IPv6 block
 }
 
-// meter returns the VPC's Meter.
+// meter returns the VPCNamespace's Meter.
 func (n *namespaceBuilder) meter() Meter {
 	m := Meter{Zones: map[string][]string{}}
 	for _, s := range n.vpc.Subnets {
@@ -32,7 +32,7 @@ func (n *namespaceBuilder) meter() Meter {
 	}
 	for _, i := range n.unchecked() {
 		if i.NAT {
-			m.NATs = append(m.NATs, i.MAC)
+			m.NATGatewayMACs = append(m.NATGatewayMACs, i.MAC)
 		}
 	}
 
@@ -59,7 +59,7 @@ func (n *namespaceBuilder) meter() Meter {
 
 // write prints the meter as a line of the plan's text, unless it has nothing to count.
 func (m Meter) write(b *strings.Builder) {
-	if len(m.Zones) > 1 || len(m.Peers)+len(m.NATs) > 0 {
-		fmt.Fprintf(b, "  meter zones %v peers %v nat %v\n", m.Zones, m.Peers, m.NATs)
+	if len(m.Zones) > 1 || len(m.Peers)+len(m.NATGatewayMACs) > 0 {
+		fmt.Fprintf(b, "  meter zones %v peers %v nat %v\n", m.Zones, m.Peers, m.NATGatewayMACs)
 	}
 }

@@ -11,16 +11,16 @@ import (
 // Names that begin with "at" are the byte offsets of header fields in an Ethernet frame. A final 4 or 6 is the IP
 // version.
 const (
-	atType                      = 12                 // the EtherType, which identifies the frame's protocol
-	atIP                        = 14                 // the start of the IP header
-	atTOS4, atFragment4         = atIP + 1, atIP + 6 // the type of service; the flags and fragment offset
-	atProtocol4, atProtocol6    = atIP + 9, atIP + 6
-	atSource4, atDestination4   = atIP + 12, atIP + 16
-	atSource6, atDestination6   = atIP + 8, atIP + 24
-	atPorts6                    = atIP + 40      // the start of the TCP, UDP or ICMPv6 header
-	typeIPv4, typeIPv6          = 0x0800, 0x86dd // values of the EtherType
-	fragmentOffset              = 0x1fff         // selects the fragment offset at atFragment4
-	sourcePort, destinationPort = 0, 2           // offsets in the TCP or UDP header
+	atType                                  = 12                 // the EtherType, which identifies the frame's protocol
+	atIP                                    = 14                 // the start of the IP header
+	atTOS4, atFragment4                     = atIP + 1, atIP + 6 // the type of service; the flags and fragment offset
+	atProtocol4, atProtocol6                = atIP + 9, atIP + 6
+	atSource4, atDestination4               = atIP + 12, atIP + 16
+	atSource6, atDestination6               = atIP + 8, atIP + 24
+	atPorts6                                = atIP + 40      // the start of the TCP, UDP or ICMPv6 header
+	typeIPv4, typeIPv6                      = 0x0800, 0x86dd // values of the EtherType
+	fragmentOffsetMask                      = 0x1fff         // selects the fragment offset at atFragment4
+	sourcePortOffset, destinationPortOffset = 0, 2           // offsets in the TCP or UDP header
 )
 
 // The return values of a BPF filter, which are the number of the packet's bytes to keep.
@@ -28,7 +28,7 @@ const skipPacket, selectPacket = 0, 0xffffffff
 
 // A comparison loads a value from the frame and compares it with val. A clause is a list of comparisons that must all
 // pass.
-type check struct {
+type comparison struct {
 	load []bpf.Instruction // if empty, the previously loaded value is compared again
 	cond bpf.JumpTest      // the operator, such as "equal"
 	val  uint32
@@ -47,16 +47,16 @@ func (m Mirror) Filter(index int, egress bool) (program []bpf.Instruction) {
 		if i == index {
 			accept.Val = selectPacket
 		}
-		program = append(program, m.session(c, egress, accept)...)
+		program = append(program, m.compileSession(c, egress, accept)...)
 	}
 	return append(program, bpf.RetConstant{Val: skipPacket})
 }
 
 // compileSession compiles one session's rules for one direction. The code executes the instruction accept if the
 // session accepts the frame. Otherwise the program continues after this code.
-func (m Mirror) session(c MirrorCopy, egress bool, accept bpf.Instruction) (code []bpf.Instruction) {
+func (m Mirror) compileSession(c MirrorCopy, egress bool, accept bpf.Instruction) (code []bpf.Instruction) {
 	var rejections []int
-	reject := func(clause []check) {
+	reject := func(clause []comparison) {
 		code = append(code, compileClause(clause, bpf.Jump{})...)
 		rejections = append(rejections, len(code)-1)
 	}
@@ -86,7 +86,7 @@ func (m Mirror) session(c MirrorCopy, egress bool, accept bpf.Instruction) (code
 
 // neverMirrored returns clauses that match metadata, time, DHCP and neighbour discovery packets. ARP needs no clause,
 // because rules match only IP.
-func neverMirrored(egress bool) (clauses [][]check) {
+func neverMirrored(egress bool) (clauses [][]comparison) {
 	for _, p := range []string{"169.254.169.254/32", "169.254.169.123/32", "fd00:ec2::254/128", "fd00:ec2::123/128"} {
 		clauses = append(clauses, addressIn(netip.MustParsePrefix(p), egress))
 	}
@@ -94,14 +94,14 @@ func neverMirrored(egress bool) (clauses [][]check) {
 		clauses = append(clauses, addressIn(netip.MustParsePrefix(p), true), addressIn(netip.MustParsePrefix(p), false))
 	}
 
-	udp := []check{equal(atType, 2, typeIPv4), equal(atProtocol4, 1, ProtocolUDP)}
+	udp := []comparison{fieldEquals(atType, 2, typeIPv4), fieldEquals(atProtocol4, 1, ProtocolUDP)}
 	icmpType := []bpf.Instruction{bpf.LoadAbsolute{Off: atPorts6, Size: 1}}
 	dhcp := &[2]uint16{67, 68}
 	const solicitation, advertisement = 135, 136
 	return append(clauses,
-		slices.Concat(udp, portsIn(false, sourcePort, dhcp), portsIn(false, destinationPort, dhcp)),
-		[]check{
-			equal(atType, 2, typeIPv6), equal(atProtocol6, 1, ProtocolICMPv6),
+		slices.Concat(udp, portsIn(false, sourcePortOffset, dhcp), portsIn(false, destinationPortOffset, dhcp)),
+		[]comparison{
+			fieldEquals(atType, 2, typeIPv6), fieldEquals(atProtocol6, 1, ProtocolICMPv6),
 			{icmpType, bpf.JumpGreaterOrEqual, solicitation}, {icmpType, bpf.JumpLessOrEqual, advertisement},
 		})
 }
@@ -110,14 +110,14 @@ func neverMirrored(egress bool) (clauses [][]check) {
 // again. An outbound packet matches only if it goes to the target of one of the interface's sessions. A guest could
 // otherwise hide traffic by making it look like a copy. Inbound copies can have any source, because they may come
 // through a load balancer.
-func (m Mirror) mirroredPacketClauses(egress bool) (clauses [][]check) {
-	marked := []check{equal(atType, 2, typeIPv4), equal(atProtocol4, 1, ProtocolUDP), masked(atTOS4, 1, 0xfc, MirrorTOS)}
-	laterFragment := masked(atFragment4, 2, fragmentOffset, 0)
+func (m Mirror) mirroredPacketClauses(egress bool) (clauses [][]comparison) {
+	marked := []comparison{fieldEquals(atType, 2, typeIPv4), fieldEquals(atProtocol4, 1, ProtocolUDP), maskedFieldEquals(atTOS4, 1, 0xfc, MirrorTOS)}
+	laterFragment := maskedFieldEquals(atFragment4, 2, fragmentOffsetMask, 0)
 	laterFragment.cond = bpf.JumpNotEqual
-	both := func(address []check) [][]check {
-		return [][]check{
-			slices.Concat(marked, address, portsIn(false, destinationPort, &[2]uint16{MirrorPort, MirrorPort})),
-			slices.Concat(marked, address, []check{laterFragment}),
+	both := func(address []comparison) [][]comparison {
+		return [][]comparison{
+			slices.Concat(marked, address, portsIn(false, destinationPortOffset, &[2]uint16{MirrorPort, MirrorPort})),
+			slices.Concat(marked, address, []comparison{laterFragment}),
 		}
 	}
 
@@ -133,33 +133,33 @@ func (m Mirror) mirroredPacketClauses(egress bool) (clauses [][]check) {
 }
 
 // clause returns the comparisons that match the rule's addresses, protocol and ports.
-func (r MirrorRule) clause() []check {
+func (r MirrorRule) clause() []comparison {
 	is6 := r.Source.Addr().Is6()
 	clause := append(addressIn(r.Source, false), addressIn(r.Destination, true)...)
 	if r.Protocol != 0 && is6 {
-		clause = append(clause, equal(atProtocol6, 1, uint32(r.Protocol)))
+		clause = append(clause, fieldEquals(atProtocol6, 1, uint32(r.Protocol)))
 	} else if r.Protocol != 0 {
-		clause = append(clause, equal(atProtocol4, 1, uint32(r.Protocol)))
+		clause = append(clause, fieldEquals(atProtocol4, 1, uint32(r.Protocol)))
 	}
-	return slices.Concat(clause, portsIn(is6, sourcePort, r.SourcePorts), portsIn(is6, destinationPort, r.DestinationPorts))
+	return slices.Concat(clause, portsIn(is6, sourcePortOffset, r.SourcePorts), portsIn(is6, destinationPortOffset, r.DestinationPorts))
 }
 
 // addressIn returns a clause that matches if an address of the packet is in p. It tests the destination address if
 // destination is true, and the source address if it is false.
-func addressIn(p netip.Prefix, destination bool) []check {
+func addressIn(p netip.Prefix, destination bool) []comparison {
 	kind, at := uint32(typeIPv4), [2]uint32{atSource4, atDestination4}
 	if p.Addr().Is6() {
 		kind, at = typeIPv6, [2]uint32{atSource6, atDestination6}
 	}
 
-	clause, offset, address := []check{equal(atType, 2, kind)}, at[0], p.Masked().Addr().AsSlice()
+	clause, offset, address := []comparison{fieldEquals(atType, 2, kind)}, at[0], p.Masked().Addr().AsSlice()
 	if destination {
 		offset = at[1]
 	}
 
 	for word := 0; word*32 < p.Bits(); word++ {
 		mask := ^uint32(0) << max(0, (word+1)*32-p.Bits())
-		clause = append(clause, masked(offset+uint32(4*word), 4, mask, binary.BigEndian.Uint32(address[4*word:])))
+		clause = append(clause, maskedFieldEquals(offset+uint32(4*word), 4, mask, binary.BigEndian.Uint32(address[4*word:])))
 	}
 	return clause
 }
@@ -167,34 +167,34 @@ func addressIn(p netip.Prefix, destination bool) []check {
 // portsIn returns a clause that matches the ports from within[0] to within[1], or all ports if within is nil. port is
 // sourcePortOffset or destinationPortOffset. Only the first fragment of a packet has ports, so later fragments do not
 // match.
-func portsIn(is6 bool, port uint32, within *[2]uint16) (clause []check) {
+func portsIn(is6 bool, port uint32, within *[2]uint16) (clause []comparison) {
 	if within == nil {
 		return nil
 	}
 
 	load := []bpf.Instruction{bpf.LoadAbsolute{Off: atPorts6 + port, Size: 2}}
 	if !is6 {
-		clause = []check{masked(atFragment4, 2, fragmentOffset, 0)}
+		clause = []comparison{maskedFieldEquals(atFragment4, 2, fragmentOffsetMask, 0)}
 		// The IPv4 header has a variable length, which LoadMemShift reads.
 		load = []bpf.Instruction{bpf.LoadMemShift{Off: atIP}, bpf.LoadIndirect{Off: atIP + port, Size: 2}}
 	}
-	return append(clause, check{load, bpf.JumpGreaterOrEqual, uint32(within[0])}, check{nil, bpf.JumpLessOrEqual, uint32(within[1])})
+	return append(clause, comparison{load, bpf.JumpGreaterOrEqual, uint32(within[0])}, comparison{nil, bpf.JumpLessOrEqual, uint32(within[1])})
 }
 
 // fieldEquals tests whether the size bytes at offset in the frame equal value.
-func equal(offset uint32, size int, value uint32) check {
-	return check{[]bpf.Instruction{bpf.LoadAbsolute{Off: offset, Size: size}}, bpf.JumpEqual, value}
+func fieldEquals(offset uint32, size int, value uint32) comparison {
+	return comparison{[]bpf.Instruction{bpf.LoadAbsolute{Off: offset, Size: size}}, bpf.JumpEqual, value}
 }
 
 // maskedFieldEquals is like fieldEquals, but looks only at the bits in mask.
-func masked(offset uint32, size int, mask, value uint32) check {
-	c := equal(offset, size, value)
+func maskedFieldEquals(offset uint32, size int, mask, value uint32) comparison {
+	c := fieldEquals(offset, size, value)
 	c.load = append(c.load, bpf.ALUOpConstant{Op: bpf.ALUOpAnd, Val: mask})
 	return c
 }
 
 // compileClause returns code that runs one instruction, the argument then, only if all comparisons in clause pass.
-func compileClause(clause []check, then bpf.Instruction) (code []bpf.Instruction) {
+func compileClause(clause []comparison, then bpf.Instruction) (code []bpf.Instruction) {
 	left := 1
 	for _, c := range clause {
 		left += len(c.load) + 1

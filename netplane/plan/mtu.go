@@ -8,7 +8,7 @@ import (
 const (
 	// ethernetMTU is the MTU of a guest that ignores the one in its DHCP lease, as Windows does.
 	ethernetMTU = 1500
-	// JumboMTU is the largest MTU that EC2 allows within a VPC.
+	// JumboMTU is the largest MTU that EC2 allows within a VPCNamespace.
 	JumboMTU = 9001
 	// TunnelOverhead is the number of bytes that VXLAN adds to a guest's packet.
 	TunnelOverhead = 50
@@ -16,32 +16,32 @@ const (
 
 // allowsJumboFrames reports whether guests may use packets above 1500 bytes. That requires a network between the hosts
 // that carries such packets. An operator who sets an MTU below 1500 turns them off, whatever the network carries.
-func (h Host) jumbo() bool { return h.CarriedMTU > ethernetMTU && h.MTU >= ethernetMTU }
+func (h Host) allowsJumboFrames() bool { return h.CarriedMTU > ethernetMTU && h.MTU >= ethernetMTU }
 
 // subnetMTU returns the MTU of a subnet's bridge and of the devices attached to it. A bridge silently drops a frame
 // that is too large, so it must carry the largest frame that a guest may send. If a tunnel packet is too large for the
 // network between the hosts, the host fragments it.
 func (h Host) subnetMTU() int {
-	if h.jumbo() {
+	if h.allowsJumboFrames() {
 		return max(h.MTU, JumboMTU)
 	}
 	return max(h.MTU, ethernetMTU)
 }
 
-// pathMTU returns the size of the largest packet that reaches any interface of a VPC, or of a peered VPC, without
+// pathMTU returns the size of the largest packet that reaches any interface of a VPCNamespace, or of a peered VPCNamespace, without
 // fragmentation.
 func (h Host) pathMTU() int {
-	if h.jumbo() {
+	if h.allowsJumboFrames() {
 		return max(h.MTU, min(h.CarriedMTU, JumboMTU))
 	}
 	return h.MTU
 }
 
-// packetTooBigRules returns the ebtables rules that let a tunnel device's ICMP errors reach the VPC's router. If a
+// packetTooBigRules returns the ebtables rules that let a tunnel device's ICMP errors reach the VPCNamespace's router. If a
 // packet is too large and must not be fragmented, the device sends an error to the packet's source MAC. For a routed
 // packet, that is the router's MAC, to which a tunnel may not normally send. This exception is safe, because iptables
 // forwards only errors about known connections.
-func (n *namespaceBuilder) tooBigFrames() []string {
+func (n *namespaceBuilder) packetTooBigRules() []string {
 	const rule = "-p %s -d %s -i vx-+ %s -j ACCEPT"
 
 	out := []string{fmt.Sprintf(rule, "IPv4", n.routerMAC(), "--ip-proto icmp --ip-icmp-type fragmentation-needed")}
@@ -52,7 +52,7 @@ func (n *namespaceBuilder) tooBigFrames() []string {
 }
 
 // packetTooBigICMP has the type and code of each IP family's "packet too big" ICMP error.
-var tooBig = [...]Rule{IPv4: {ICMPType: 3, ICMPCode: 4}, IPv6: {ICMPType: 2, ICMPCode: -1}}
+var packetTooBigICMP = [...]Rule{IPv4: {ICMPType: 3, ICMPCode: 4}, IPv6: {ICMPType: 2, ICMPCode: -1}}
 
 // headerSizes has the combined size of the IP and TCP headers, without options, for each IP family.
 var headerSizes = [...]int{IPv4: 40, IPv6: 60}

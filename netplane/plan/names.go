@@ -24,7 +24,7 @@ func idSuffix(id string, n int) string {
 // shortPrefix returns the short form of Host.Prefix that begins device names in the host's namespace. A long prefix is
 // hashed, because device names have at most 15 characters. A prefix with a dash is hashed too, so that the devices of
 // "a-b" cannot be mistaken for those of "a", whose names begin with "a-".
-func linkTag(prefix string) string {
+func shortPrefix(prefix string) string {
 	if len(prefix) <= 4 && !strings.Contains(prefix, "-") {
 		return prefix
 	}
@@ -32,10 +32,10 @@ func linkTag(prefix string) string {
 	return "m" + hex.EncodeToString(sum[:])[:4]
 }
 
-// NamespaceName returns the name of a VPC's network namespace.
+// NamespaceName returns the name of a VPCNamespace's network namespace.
 func NamespaceName(prefix, vpcID string) string { return prefixOrDefault(prefix) + "-" + vpcID }
 
-// BridgeName returns the name of a subnet's bridge, inside the VPC's namespace.
+// BridgeName returns the name of a subnet's bridge, inside the VPCNamespace's namespace.
 func BridgeName(subnetID string) string { return "br-" + idSuffix(subnetID, 11) }
 
 // TunnelName returns the name of the VXLAN device that connects a subnet's bridge to other hosts.
@@ -43,18 +43,18 @@ func TunnelName(subnetID string) string { return "vx-" + idSuffix(subnetID, 11) 
 
 // TapName returns the name of an interface's tap device, the host's end of a guest's network card. The name includes
 // the prefix, because a tap is created in the host's namespace, next to other software's devices.
-func TapName(prefix, eniID string) string { return TapPattern(prefix) + idSuffix(eniID, 9) }
+func TapName(prefix, eniID string) string { return TapNamePrefix(prefix) + idSuffix(eniID, 9) }
 
 // TapNamePrefix returns the beginning of the names of Mica's taps. Nine hex digits follow it.
-func TapPattern(prefix string) string { return linkTag(prefixOrDefault(prefix)) + "t" }
+func TapNamePrefix(prefix string) string { return shortPrefix(prefixOrDefault(prefix)) + "t" }
 
 // GatewayNamePrefix returns the beginning that all results of GatewayName share.
-func GatewayPattern(prefix string) string { return linkTag(prefixOrDefault(prefix)) + "-" }
+func GatewayNamePrefix(prefix string) string { return shortPrefix(prefixOrDefault(prefix)) + "-" }
 
-// GatewayName returns the name of the host's end of the veth pair (a virtual cable) between the host and a VPC's
+// GatewayName returns the name of the host's end of the veth pair (a virtual cable) between the host and a VPCNamespace's
 // namespace.
 func GatewayName(prefix, vpcID string) string {
-	return GatewayPattern(prefix) + idSuffix(vpcID, 9)
+	return GatewayNamePrefix(prefix) + idSuffix(vpcID, 9)
 }
 
 func prefixOrDefault(prefix string) string {

@@ -48,7 +48,7 @@ func (s BalancerRules) Empty() bool { return len(s.UDP)+len(s.Relayed)+len(s.TCP
 
 // chainPreserveClientIP is the nat chain that leaves the client's address as a connection's source. Connections that it
 // does not handle get the node's address as their source (masquerading).
-const chainClient = "client"
+const chainPreserveClientIP = "client"
 
 // Table returns the node's iptables nat table. node is its private address.
 func (s BalancerRules) Table(node netip.Addr) Table {
@@ -73,17 +73,17 @@ func (s BalancerRules) preserveClientIPs(t *Table) {
 
 	// A target that is its own client must see the node's address, because it would drop a packet from its own address.
 	for _, a := range s.ClientIPTargets {
-		t.add("POSTROUTING", fmt.Sprintf("-d %[1]s/32 -m conntrack ! --ctorigsrc %[1]s ! --ctorigdst %[1]s -j %s", a, chainClient))
+		t.add("POSTROUTING", fmt.Sprintf("-d %[1]s/32 -m conntrack ! --ctorigsrc %[1]s ! --ctorigdst %[1]s -j %s", a, chainPreserveClientIP))
 	}
 
-	t.add(chainClient,
+	t.add(chainPreserveClientIP,
 		fmt.Sprintf("-m conntrack --ctorigdst %s -j RETURN", linkLocal), // PrivateLink clients are masqueraded
 		fmt.Sprintf("-s %s -j ACCEPT", RelayRange))                      // an nftables rule makes the client the source
 
 	// Choose a random source port. With the client's own port, the target could not tell its flows through two nodes
 	// apart.
 	for _, port := range s.ClientIPUDPPorts {
-		t.add(chainClient, fmt.Sprintf("-p udp -m conntrack --ctorigdstport %d -j SNAT --to-source :1024-65535 --random", port))
+		t.add(chainPreserveClientIP, fmt.Sprintf("-p udp -m conntrack --ctorigdstport %d -j SNAT --to-source :1024-65535 --random", port))
 	}
 }
 
@@ -98,7 +98,7 @@ func completeBalancerNodes(d *Desired) {
 
 	for _, n := range d.Namespaces {
 		for _, f := range n.VPC.Forwarders {
-			if b := services[f.ID]; b != nil && b.VPC == n.Name {
+			if b := services[f.ID]; b != nil && b.VPCNamespace == n.Name {
 				b.Relays = true
 				// HAProxy addresses relayed packets to the client. Drop them until a NAT rule redirects them to the
 				// target.

@@ -11,11 +11,11 @@ import (
 
 // A TCPGroup is a target group, a set of servers among which a network load balancer distributes connections.
 type TCPGroup struct {
-	Name        string
-	Ports       []uint16         // the listener ports that the kernel serves; HAProxy serves all others
-	Serving     []netip.AddrPort // the targets that get new connections, round robin
-	Connected   []netip.AddrPort // the targets that may keep their open connections
-	KeepsClient bool             // targets see the client's address
+	Name              string
+	Ports             []uint16         // the listener ports that the kernel serves; HAProxy serves all others
+	ActiveTargets     []netip.AddrPort // the targets that get new connections, round robin
+	RetainedTargets   []netip.AddrPort // the targets that may keep their open connections
+	PreservesClientIP bool             // targets see the client's address
 }
 
 // ChainListeners is the nat chain that passes each new connection to its group's chain. Its rules also count those
@@ -23,14 +23,14 @@ type TCPGroup struct {
 const ChainListeners = "listeners"
 
 // groupMarkBit is set in every result of TCPGroup.Mark, and in no other connection mark that a node uses.
-const markGroup = 1 << 31
+const groupMarkBit = 1 << 31
 
 // ephemeralPorts is Linux's range of ephemeral ports, which HAProxy uses. NAT uses it too, so that one network ACL entry
 // admits both.
-const sourcePorts = "32768-60999"
+const ephemeralPorts = "32768-60999"
 
 // Mark returns the number that labels the group's connections in the kernel's connection tracker.
-func (g TCPGroup) Mark() uint32 { return crc32.ChecksumIEEE([]byte(g.Name)) | markGroup }
+func (g TCPGroup) Mark() uint32 { return crc32.ChecksumIEEE([]byte(g.Name)) | groupMarkBit }
 
 // Chain returns the name of the nat chain that chooses one of the group's targets.
 func (g TCPGroup) Chain() string { return fmt.Sprintf("group-%x", g.Mark()) }
@@ -50,22 +50,22 @@ func (s BalancerRules) addTCP(t *Table, node netip.Addr) {
 
 		t.add(g.Chain(), fmt.Sprintf("-j CONNMARK --set-xmark %#x/0xffffffff", g.Mark()))
 		// The rules take every nth, every (n-1)th, ... of the remaining connections, which results in round robin.
-		for k, to := range g.Serving {
-			turn := fmt.Sprintf("-m statistic --mode nth --every %d --packet 0 ", len(g.Serving)-k)
+		for k, to := range g.ActiveTargets {
+			turn := fmt.Sprintf("-m statistic --mode nth --every %d --packet 0 ", len(g.ActiveTargets)-k)
 			t.add(g.Chain(), fmt.Sprintf("-p tcp %s-j DNAT --to-destination %s", turn, to))
 		}
 
 		// Leave the client's address as the source, but choose a random port. A client can use the same port through
 		// two nodes, and the target could not tell those connections apart.
-		if g.KeepsClient {
-			t.add(chainClient, fmt.Sprintf("-p tcp -m connmark --mark %#x -j SNAT --to-source :%s --random", g.Mark(), sourcePorts))
+		if g.PreservesClientIP {
+			t.add(chainPreserveClientIP, fmt.Sprintf("-p tcp -m connmark --mark %#x -j SNAT --to-source :%s --random", g.Mark(), ephemeralPorts))
 		}
 	}
 
 	if t.chain(ChainListeners) != nil {
 		t.add("PREROUTING", fmt.Sprintf("-d %s/32 -i eth0 -j %s", node, ChainListeners))
 		// All other connections get the node's address as their source, so that replies return through the node.
-		t.add("POSTROUTING", fmt.Sprintf("-p tcp -m connmark --mark %#x/%#[1]x -j MASQUERADE --to-ports %s", uint32(markGroup), sourcePorts))
+		t.add("POSTROUTING", fmt.Sprintf("-p tcp -m connmark --mark %#x/%#[1]x -j MASQUERADE --to-ports %s", uint32(groupMarkBit), ephemeralPorts))
 	}
 }
 

@@ -45,11 +45,11 @@ func (r Rate) String() string {
 // SendLimiterName returns the name of the device that limits what an instance sends. Packets from all of the instance's
 // interfaces pass this device before they enter their subnets. shaper is the instance's ID, or an interface's ID if the
 // interface has no instance.
-func RateName(shaper string) string { return "up-" + shaper[max(0, len(shaper)-11):] }
+func SendLimiterName(shaper string) string { return "up-" + shaper[max(0, len(shaper)-11):] }
 
 // ReceiveLimiterName returns the name of the device that limits what an instance with several interfaces receives.
 // shaper is the instance's ID.
-func SharedRateName(shaper string) string { return "dn-" + shaper[max(0, len(shaper)-11):] }
+func ReceiveLimiterName(shaper string) string { return "dn-" + shaper[max(0, len(shaper)-11):] }
 
 // markSharedRates sets SharesRate on each guest interface (Port) that shares its instance's bandwidth limit with
 // another.

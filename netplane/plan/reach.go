@@ -15,7 +15,7 @@ type Site struct {
 	Outside6 Outside6
 }
 
-// Probe is the first packet of a simulated connection. VPC is the sender's VPC, or empty if the sender is outside the
+// Probe is the first packet of a simulated connection. VPCNamespace is the sender's VPCNamespace, or empty if the sender is outside the
 // cloud.
 type Probe struct {
 	VPC                string
@@ -40,7 +40,7 @@ func (s Site) Reach(p Probe) ProbeResult {
 		s.VPCs[i] = v.withGateway6(s.Outside6).view(FamilyOf(p.Src))
 	}
 
-	w := &walk{site: s, probe: p}
+	w := &probeTrace{site: s, probe: p}
 	var v Verdict
 	if p.VPC == "" {
 		v = w.arriveFromOutside(p.Src, p.Dst)
@@ -58,7 +58,7 @@ func (s Site) Reach(p Probe) ProbeResult {
 	return ProbeResult{v, w.receiver, w.steps}
 }
 
-// find returns a VPC and its interface with the given address.
+// find returns a VPCNamespace and its interface with the given address.
 func (s Site) find(vpc string, a netip.Addr) (VPC, Interface, bool) {
 	for _, v := range s.VPCs {
 		if v.ID == vpc {
@@ -70,7 +70,7 @@ func (s Site) find(vpc string, a netip.Addr) (VPC, Interface, bool) {
 }
 
 // probeTrace holds the state of a probe's simulation.
-type walk struct {
+type probeTrace struct {
 	site     Site
 	probe    Probe
 	hops     int      // how often an interface has sent the packet; detects routing loops
@@ -99,18 +99,18 @@ type returnRoute struct {
 	id     string     // the peering's ID, for HopPeering
 }
 
-func (w *walk) addStep(format string, args ...any) {
+func (w *probeTrace) addStep(format string, args ...any) {
 	w.steps = append(w.steps, fmt.Sprintf(format, args...))
 }
 
 // flow returns the probe as a Flow with its current addresses, which NAT may have changed.
-func (w *walk) flow(src, dst netip.Addr) Flow {
+func (w *probeTrace) flow(src, dst netip.Addr) Flow {
 	p := w.probe
 	return Flow{Protocol: p.Protocol, Src: src, Dst: dst, DstPort: p.DstPort, ICMPType: p.ICMPType, ICMPCode: p.ICMPCode}
 }
 
 // evaluator returns an evaluator that checks the probe, with its current addresses, against v's security groups.
-func (w *walk) evaluator(v VPC, src, dst netip.Addr) evaluator {
+func (w *probeTrace) evaluator(v VPC, src, dst netip.Addr) evaluator {
 	j := newEvaluator(v)
 	j.flow = w.flow(src, dst)
 	return j
@@ -118,13 +118,13 @@ func (w *walk) evaluator(v VPC, src, dst netip.Addr) evaluator {
 
 // crossACL checks a subnet's inbound (ingress) or outbound ACL, and records the crossing for the reply. peer is
 // whichever of src and dst counts as outside the subnet. It returns the reason for a denial, or "".
-func (w *walk) crossACL(v VPC, s Subnet, ingress bool, peer, src, dst netip.Addr) string {
+func (w *probeTrace) crossACL(v VPC, s Subnet, ingress bool, peer, src, dst netip.Addr) string {
 	w.crossed = append(w.crossed, aclCrossing{v, s, ingress, peer})
 	return v.aclDenial(s, ingress, peer, w.flow(src, dst))
 }
 
 // leave checks the egress rules of the sending interface i, and follows the packet's route.
-func (w *walk) leave(v VPC, i Interface, src, dst netip.Addr) Verdict {
+func (w *probeTrace) leave(v VPC, i Interface, src, dst netip.Addr) Verdict {
 	w.hops++
 	if w.hops > 8 {
 		return deny("the routes form a loop")
@@ -152,7 +152,7 @@ func (w *walk) leave(v VPC, i Interface, src, dst netip.Addr) Verdict {
 	h := v.lookupRoute(s, dst)
 	w.addStep("%s: route %s leads to %s", s.ID, h.Route, cmp.Or(h.ID, "local"))
 	if h.Kind == HopInterface {
-		return w.nextHop(v, s, h, src, dst)
+		return w.deliverToNextHop(v, s, h, src, dst)
 	}
 	if reason := w.crossACL(v, s, false, dst, src, dst); reason != "" {
 		return deny("%s", reason)
@@ -184,7 +184,7 @@ func (w *walk) leave(v VPC, i Interface, src, dst netip.Addr) Verdict {
 
 // deliverToNextHop delivers a packet from subnet s to the target of the route h, which is a NAT gateway or a guest that
 // acts as a router.
-func (w *walk) nextHop(v VPC, s Subnet, h Hop, src, dst netip.Addr) Verdict {
+func (w *probeTrace) deliverToNextHop(v VPC, s Subnet, h Hop, src, dst netip.Addr) Verdict {
 	n := slices.IndexFunc(v.Interfaces, func(i Interface) bool { return i.ID == h.ID })
 	i := v.Interfaces[n]
 	t, _ := v.subnet(i.SubnetID)
@@ -211,8 +211,8 @@ func (w *walk) nextHop(v VPC, s Subnet, h Hop, src, dst netip.Addr) Verdict {
 	return w.leave(v, i, i.PrivateIP, dst)
 }
 
-// crossPeering takes the packet into a peered VPC. That VPC must route the reply back through the same peering.
-func (w *walk) crossPeering(v VPC, h Hop, src, dst netip.Addr) Verdict {
+// crossPeering takes the packet into a peered VPCNamespace. That VPCNamespace must route the reply back through the same peering.
+func (w *probeTrace) crossPeering(v VPC, h Hop, src, dst netip.Addr) Verdict {
 	p := v.Peerings[slices.IndexFunc(v.Peerings, func(p Peering) bool { return p.ID == h.ID })]
 	o := slices.IndexFunc(w.site.VPCs, func(o VPC) bool {
 		return o.ID == p.VPC && slices.ContainsFunc(o.Peerings, func(q Peering) bool { return q.ID == p.ID })
@@ -234,9 +234,9 @@ func (w *walk) crossPeering(v VPC, h Hop, src, dst netip.Addr) Verdict {
 	return w.enter(other, t, true, src, dst)
 }
 
-// arriveFromOutside follows a packet that is outside all VPCs. It enters a VPC if its destination is an interface's
+// arriveFromOutside follows a packet that is outside all VPCs. It enters a VPCNamespace if its destination is an interface's
 // public address.
-func (w *walk) arriveFromOutside(src, dst netip.Addr) Verdict {
+func (w *probeTrace) arriveFromOutside(src, dst netip.Addr) Verdict {
 	for _, v := range w.site.VPCs {
 		for _, i := range v.Interfaces {
 			private, ok := v.privateOf(i, dst)
@@ -269,7 +269,7 @@ func (w *walk) arriveFromOutside(src, dst netip.Addr) Verdict {
 
 // enter delivers the packet to an interface in subnet s. border means that the packet comes from outside the subnet, so
 // the ACL applies.
-func (w *walk) enter(v VPC, s Subnet, border bool, src, dst netip.Addr) Verdict {
+func (w *probeTrace) enter(v VPC, s Subnet, border bool, src, dst netip.Addr) Verdict {
 	if border {
 		if reason := w.crossACL(v, s, true, src, src, dst); reason != "" {
 			return deny("%s", reason)
@@ -292,7 +292,7 @@ func (w *walk) enter(v VPC, s Subnet, border bool, src, dst netip.Addr) Verdict 
 
 // replyDenial returns the reason why the reply cannot return, or "" if it can. Security groups are stateful, so only
 // ACLs and routes can block it.
-func (w *walk) replyDenial() string {
+func (w *probeTrace) replyDenial() string {
 	f := w.flow(netip.Addr{}, netip.Addr{})
 	f.DstPort = w.probe.SrcPort
 	// The reply to an echo request (ping) has another ICMP type.

@@ -17,10 +17,10 @@ type RemovedRule struct {
 	Peers []netip.Prefix `json:",omitempty"`
 }
 
-// FindRemovedRules returns the security group rules that a VPC has in was but not in now. It ignores groups that are
+// FindRemovedRules returns the security group rules that a VPCNamespace has in was but not in now. It ignores groups that are
 // missing from now. Such a group may still have its rules, and is missing only because this host's interfaces have left
 // it.
-func RemovedRules(was, now VPC) []RemovedRule {
+func FindRemovedRules(was, now VPC) []RemovedRule {
 	var out []RemovedRule
 	var judges []evaluator // one for each IP family, created on first use
 	for i, old := range was.Groups {
@@ -50,7 +50,7 @@ func RemovedRules(was, now VPC) []RemovedRule {
 				if judges == nil {
 					judges = []evaluator{newEvaluator(was.view(IPv4)), newEvaluator(was.view(IPv6))}
 				}
-				out = append(out, RemovedRule{Owner: old.ID, Ingress: side.ingress, Rule: r.withoutID(), Peers: was.peersOf(r, judges)})
+				out = append(out, RemovedRule{Owner: old.ID, Ingress: side.ingress, Rule: r.withoutID(), Peers: was.referencedAddresses(r, judges)})
 			}
 		}
 	}
@@ -76,7 +76,7 @@ func (r Rule) withoutID() Rule {
 
 // referencedAddresses returns the addresses in the group or prefix list that a rule refers to. judges supply the
 // groups' members, one for each IP family.
-func (v VPC) peersOf(r Rule, judges []evaluator) []netip.Prefix {
+func (v VPC) referencedAddresses(r Rule, judges []evaluator) []netip.Prefix {
 	if r.PrefixList != "" {
 		return slices.Clone(v.prefixes(r.PrefixList))
 	}
@@ -93,45 +93,45 @@ func (v VPC) peersOf(r Rule, judges []evaluator) []netip.Prefix {
 
 // RemovedRuleEvaluator evaluates connections against both the current and the removed rules. It decides whether a
 // connection that the current rules deny may continue.
-type RuleHistory struct {
-	evaluatorFor func(Flow) evaluator // returns an evaluator of the current rules for a flow
-	rules        []RemovedRule
-	used         []bool // for each of rules, whether a connection still depends on it
-	hits         []int  // the indexes in rules that the current flow has matched
-	untrackedHit bool   // the current flow has matched a removed rule, but EC2 would not track it
+type RemovedRuleEvaluator struct {
+	evaluatorFor     func(Flow) evaluator // returns an evaluator of the current rules for a flow
+	rules            []RemovedRule
+	used             []bool // for each of rules, whether a connection still depends on it
+	matchedRules     []int  // the indexes in rules that the current flow has matched
+	matchedUntracked bool   // the current flow has matched a removed rule, but EC2 would not track it
 }
 
-// NewRemovedRuleEvaluator returns an evaluator for a VPC's current rules and the given removed rules.
-func NewRuleHistory(v VPC, rules []RemovedRule) *RuleHistory {
-	return &RuleHistory{evaluatorFor: evaluatorsFor(v), rules: rules, used: make([]bool, len(rules))}
+// NewRemovedRuleEvaluator returns an evaluator for a VPCNamespace's current rules and the given removed rules.
+func NewRemovedRuleEvaluator(v VPC, rules []RemovedRule) *RemovedRuleEvaluator {
+	return &RemovedRuleEvaluator{evaluatorFor: evaluatorsFor(v), rules: rules, used: make([]bool, len(rules))}
 }
 
 // Allows reports whether the flow would be allowed if no rule had been removed, and whether EC2 would track it. EC2
 // does not track a TCP or UDP flow if one rule allows it for all addresses and another rule allows all replies. Such a
 // flow ends when its rule is removed.
-func (p *RuleHistory) Allows(f Flow) (allowed, tracked bool) {
+func (p *RemovedRuleEvaluator) Allows(f Flow) (allowed, tracked bool) {
 	if len(p.rules) == 0 {
 		return false, false
 	}
 
-	p.hits, p.untrackedHit = p.hits[:0], false
+	p.matchedRules, p.matchedUntracked = p.matchedRules[:0], false
 	j := p.evaluatorFor(f)
 	j.removed = p
 	if !j.allows().Allowed {
 		return false, false
 	}
 
-	if !p.untrackedHit {
-		for _, n := range p.hits {
+	if !p.matchedUntracked {
+		for _, n := range p.matchedRules {
 			p.used[n] = true
 		}
 	}
-	return true, !p.untrackedHit
+	return true, !p.matchedUntracked
 }
 
 // Used returns the removed rules that the flows evaluated so far need in order to continue. The caller can forget the
 // other rules.
-func (p *RuleHistory) Used() []RemovedRule {
+func (p *RemovedRuleEvaluator) Used() []RemovedRule {
 	var out []RemovedRule
 	for n, r := range p.rules {
 		if p.used[n] {
@@ -143,11 +143,11 @@ func (p *RuleHistory) Used() []RemovedRule {
 
 // allowingRule describes a removed rule of the interface's groups that allows j's flow, and records the match. peer is
 // the flow's other end. It returns "" if there is no such rule.
-func (p *RuleHistory) allowingRule(j evaluator, i Interface, peer netip.Addr, ingress bool) string {
+func (p *RemovedRuleEvaluator) allowingRule(j evaluator, i Interface, peer netip.Addr, ingress bool) string {
 	for n, l := range p.rules {
 		if l.Ingress == ingress && slices.Contains(i.Groups, l.Owner) && p.matches(j, l, peer) && j.reachesRuleGroup(l.Rule, i) {
-			p.hits = append(p.hits, n)
-			p.untrackedHit = p.untrackedHit || p.untracked(j, i, peer, ingress)
+			p.matchedRules = append(p.matchedRules, n)
+			p.matchedUntracked = p.matchedUntracked || p.untracked(j, i, peer, ingress)
 			return "a rule that " + l.Owner + " had"
 		}
 	}
@@ -156,7 +156,7 @@ func (p *RuleHistory) allowingRule(j evaluator, i Interface, peer netip.Addr, in
 
 // matches reports whether a removed rule covers the flow. If the rule's group or prefix list is no longer known, it
 // uses the saved Peers.
-func (p *RuleHistory) matches(j evaluator, l RemovedRule, peer netip.Addr) bool {
+func (p *RemovedRuleEvaluator) matches(j evaluator, l RemovedRule, peer netip.Addr) bool {
 	r := l.Rule
 	_, known := j.members[r.Group]
 	if (r.Group != "" && !known) || (r.PrefixList != "" && !slices.ContainsFunc(j.vpc.PrefixLists, func(o PrefixList) bool { return o.ID == r.PrefixList })) {
@@ -170,7 +170,7 @@ func (p *RuleHistory) matches(j evaluator, l RemovedRule, peer netip.Addr) bool 
 
 // untracked reports whether EC2 would leave the flow untracked. That is so if the interface's rules allow the flow for
 // all addresses, and allow all ports of its protocol in the other direction.
-func (p *RuleHistory) untracked(j evaluator, i Interface, peer netip.Addr, ingress bool) bool {
+func (p *RemovedRuleEvaluator) untracked(j evaluator, i Interface, peer netip.Addr, ingress bool) bool {
 	if j.flow.Protocol != ProtocolTCP && j.flow.Protocol != ProtocolUDP {
 		return false
 	}
@@ -184,7 +184,7 @@ func (p *RuleHistory) untracked(j evaluator, i Interface, peer netip.Addr, ingre
 
 // hasRule reports whether the function is returns true for any current or removed rule, in one direction, of the
 // interface's groups.
-func (p *RuleHistory) hasRule(j evaluator, i Interface, ingress bool, is func(Rule) bool) bool {
+func (p *RemovedRuleEvaluator) hasRule(j evaluator, i Interface, ingress bool, is func(Rule) bool) bool {
 	for _, g := range j.vpc.Groups {
 		rules := g.Egress
 		if ingress {

@@ -34,11 +34,11 @@ func TestLapsedRules(t *testing.T) {
 		v.Groups[0].Ingress, v.Groups[0].Egress = []plan.Rule{tt.gone}, []plan.Rule{tt.egress}
 		now := v
 		now.Groups = append([]plan.Group{{ID: v.Groups[0].ID, Egress: v.Groups[0].Egress}}, v.Groups[1:]...)
-		lapsed := plan.RemovedRules(v, now)
+		lapsed := plan.FindRemovedRules(v, now)
 		if len(lapsed) != 1 || lapsed[0].Restored(now) || !lapsed[0].Restored(v) {
 			t.Fatalf("%s: lapsed are %v", tt.name, lapsed)
 		}
-		p := plan.NewRuleHistory(now, lapsed)
+		p := plan.NewRemovedRuleEvaluator(now, lapsed)
 		f := plan.Flow{Protocol: tt.protocol, DstPort: tt.port, Src: addr("192.88.99.7"), Dst: addr("172.31.0.10"), NATDst: addr("100.127.0.5"), Tracked: true}
 		allowed, tracked := p.Allows(f)
 		if allowed != tt.allowed || tracked != tt.tracked {
@@ -58,20 +58,20 @@ func TestLapsedRuleKnowsItsGroup(t *testing.T) {
 	now := v
 	now.Groups = []plan.Group{v.Groups[web], {ID: v.Groups[db].ID, Egress: v.Groups[db].Egress}}
 	f := plan.Flow{Protocol: plan.ProtocolTCP, DstPort: 5432, Src: v.Interfaces[web].PrivateIP, Dst: v.Interfaces[db].PrivateIP, Tracked: true}
-	if _, tracked := plan.NewRuleHistory(now, plan.RemovedRules(v, now)).Allows(f); !tracked {
+	if _, tracked := plan.NewRemovedRuleEvaluator(now, plan.FindRemovedRules(v, now)).Allows(f); !tracked {
 		t.Error("a client of the group does not go on")
 	}
 	left := now
 	left.Interfaces = append([]plan.Interface{}, now.Interfaces...)
 	left.Interfaces[web].Groups = []string{v.Groups[db].ID}
-	if allowed, _ := plan.NewRuleHistory(left, plan.RemovedRules(v, now)).Allows(f); allowed {
+	if allowed, _ := plan.NewRemovedRuleEvaluator(left, plan.FindRemovedRules(v, now)).Allows(f); allowed {
 		t.Error("a client that left the group goes on")
 	}
 	apart := now
 	apart.Groups = []plan.Group{{ID: v.Groups[db].ID, Egress: v.Groups[db].Egress}}
 	apart.Interfaces = []plan.Interface{v.Interfaces[db]}
 	apart.Remotes = []plan.Remote{{ID: "eni-0bbbbbbbbbbbbbbb1", PrivateIP: f.Src, Host: netip.MustParseAddr("192.168.7.2")}}
-	if _, tracked := plan.NewRuleHistory(apart, plan.RemovedRules(v, apart)).Allows(f); !tracked {
+	if _, tracked := plan.NewRemovedRuleEvaluator(apart, plan.FindRemovedRules(v, apart)).Allows(f); !tracked {
 		t.Error("a client on another host does not go on")
 	}
 }

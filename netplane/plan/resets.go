@@ -17,24 +17,24 @@ const setResets = "resets"
 const replyKey = "src,dst,dst"
 
 // sourceResetSet returns the name of the set of resets that may return to a connection's source.
-func (n *namespaceBuilder) resetsOfSources() string { return n.family.set(setResets) }
+func (n *namespaceBuilder) sourceResetSet() string { return n.family.setName(setResets) }
 
 // routerResetSet returns the name of the set of resets that may pass a router.
-func (n *namespaceBuilder) resetsOf(router Interface) string {
-	return n.family.set(setResets + "-" + idSuffix(router.ID, 17))
+func (n *namespaceBuilder) routerResetSet(router Interface) string {
+	return n.family.setName(setResets + "-" + idSuffix(router.ID, 17))
 }
 
 // expiringSets returns the ipsets whose members expire: one for connections that a rule change has ended, and those for
-// resets. The latter are needed only if the VPC has a router or a NAT gateway.
+// resets. The latter are needed only if the VPCNamespace has a router or a NAT gateway.
 func (n *namespaceBuilder) expiringSets() []Set {
 	out := []Set{{Name: EndedSet(n.family), Type: SetExpiring, Family: n.family}}
 	if !n.vpc.hasMiddleboxes() {
 		return out
 	}
 
-	out = append(out, Set{Name: n.resetsOfSources(), Type: SetExpiring, Family: n.family})
+	out = append(out, Set{Name: n.sourceResetSet(), Type: SetExpiring, Family: n.family})
 	for _, r := range n.routers() {
-		out = append(out, Set{Name: n.resetsOf(r), Type: SetExpiring, Family: n.family})
+		out = append(out, Set{Name: n.routerResetSet(r), Type: SetExpiring, Family: n.family})
 	}
 	return out
 }
@@ -43,18 +43,18 @@ func (n *namespaceBuilder) expiringSets() []Set {
 // entry say which interfaces those are.
 func (n *namespaceBuilder) resetRules() []string {
 	remember := func(label int, set string) string {
-		return fmt.Sprintf("%s -j SET --add-set %s %s --exist", hasLabel(label), set, replyKey)
+		return fmt.Sprintf("%s -j SET --add-set %s %s --exist", matchLabel(label), set, replyKey)
 	}
 
-	out := []string{remember(labelSource, n.resetsOfSources()), remember(labelSourceMidstream, n.resetsOfSources())}
+	out := []string{remember(labelSource, n.sourceResetSet()), remember(labelSourceMidstream, n.sourceResetSet())}
 	for _, r := range n.routers() {
 		labels := labelsOf(r)
-		out = append(out, remember(labels.received, n.resetsOf(r)), remember(labels.sent, n.resetsOf(r)))
+		out = append(out, remember(labels.received, n.routerResetSet(r)), remember(labels.sent, n.routerResetSet(r)))
 	}
 	return out
 }
 
 // matchRecordedReset returns the iptables match for a reset that resetRules has added to a set.
 func matchRecordedReset(set string) string {
-	return fmt.Sprintf("%s -m set --match-set %s %s", isReset, set, replyKey)
+	return fmt.Sprintf("%s -m set --match-set %s %s", matchReset, set, replyKey)
 }

@@ -2,7 +2,7 @@ package plan
 
 import "slices"
 
-// This file checks open connections again after a change, in a VPC that has NAT gateways or routers (guests that
+// This file checks open connections again after a change, in a VPCNamespace that has NAT gateways or routers (guests that
 // forward packets for others). Such a connection may cross this host several times, on a path that the guests choose.
 // So only the interfaces whose security groups have admitted it are checked. Its entry in the kernel's connection
 // tracker (conntrack) has flag bits, called labels, that say which interfaces those are. Flow.State holds them.
@@ -82,7 +82,7 @@ func (j evaluator) mayCarry(i Interface) bool {
 // DeniedByGroups reports whether the security groups of a source or destination on this host forbid a connection. A
 // connection can also lose its entry just because an end has moved. The caller must not block that one, because its
 // packets may still cross this host.
-func (p *RuleHistory) DeniedByGroups(f Flow) bool {
+func (p *RemovedRuleEvaluator) DeniedByGroups(f Flow) bool {
 	j := p.evaluatorFor(f)
 	src, srcHere := j.byAddress(f.Src)
 	dst, dstHere := j.byAddress(f.Dst)
@@ -95,7 +95,7 @@ func (p *RuleHistory) DeniedByGroups(f Flow) bool {
 // left this host, or if its security groups no longer allow the connection. The source's or destination's label is
 // cleared if no interface has that address any more, so that the next interface to get the address does not inherit the
 // connection.
-func (p *RuleHistory) Remaining(f Flow) State {
+func (p *RemovedRuleEvaluator) RemainingLabels(f Flow) State {
 	j := p.evaluatorFor(f)
 	if !j.middleboxes || f.State.unlabelled() {
 		return f.State
@@ -125,7 +125,7 @@ func (p *RuleHistory) Remaining(f Flow) State {
 }
 
 // endIsGone reports whether the connection's source (for labelSource) or destination (for labelDestination) is an
-// address in the VPC that no interface has. It returns false for other labels.
+// address in the VPCNamespace that no interface has. It returns false for other labels.
 func (j evaluator) endIsGone(label int) bool {
 	address := j.flow.Src
 	switch label {
@@ -143,18 +143,18 @@ func (j evaluator) endIsGone(label int) bool {
 // routerAllows reports whether a router's ingress or egress rules allow the flow. Removed rules count too, because open
 // connections outlive their rule. As on EC2, they do not count if the rules allowed the flow and its replies for all
 // addresses.
-func (p *RuleHistory) routerAllows(j evaluator, router Interface, ingress bool) bool {
+func (p *RemovedRuleEvaluator) routerAllows(j evaluator, router Interface, ingress bool) bool {
 	peer := j.flow.Dst
 	if ingress {
 		peer = j.flow.Src
 	}
 
-	p.hits, p.untrackedHit, j.removed = p.hits[:0], false, p
-	if j.allowingRule(router, peer, ingress) == "" || p.untrackedHit {
+	p.matchedRules, p.matchedUntracked, j.removed = p.matchedRules[:0], false, p
+	if j.allowingRule(router, peer, ingress) == "" || p.matchedUntracked {
 		return false
 	}
 
-	for _, n := range p.hits {
+	for _, n := range p.matchedRules {
 		p.used[n] = true
 	}
 	return true

@@ -8,17 +8,17 @@ import (
 	"strings"
 )
 
-// newHostNamespace returns the plan of the host's own namespace before any VPC is added.
+// newHostNamespace returns the plan of the host's own namespace before any VPCNamespace is added.
 func newHostNamespace(h Host) HostNamespace {
 	return HostNamespace{
-		LinkPattern: linkTag(h.Prefix) + "-",
-		TapPattern:  TapPattern(h.Prefix),
+		LinkPattern: shortPrefix(h.Prefix) + "-",
+		TapPattern:  TapNamePrefix(h.Prefix),
 		ChainPrefix: strings.ToUpper(h.Prefix) + "-",
 	}
 }
 
 // addHostRules makes the host forward IPv4 between its VPCs and the outside, and protects the host's own services and
-// networks from guests. It adds to r, the plan of the host's own namespace. It changes nothing if no VPC has a link to
+// networks from guests. It adds to r, the plan of the host's own namespace. It changes nothing if no VPCNamespace has a link to
 // the host.
 func addHostRules(h Host, r *HostNamespace) {
 	if len(r.Links)+len(r.KeepLinks) == 0 {
@@ -30,7 +30,7 @@ func addHostRules(h Host, r *HostNamespace) {
 	ours := r.LinkPattern + "+"
 	forward := throttleRules(h, IPv4)
 	if h.PublicPool.IsValid() {
-		// A VPC's namespace translates addresses, so only public addresses may cross its link.
+		// A VPCNamespace's namespace translates addresses, so only public addresses may cross its link.
 		forward = append(forward,
 			fmt.Sprintf("! -s %s -i %s -j DROP", h.PublicPool.Masked(), ours),
 			fmt.Sprintf("! -d %s -o %s -j DROP", h.PublicPool.Masked(), ours))
@@ -40,14 +40,14 @@ func addHostRules(h Host, r *HostNamespace) {
 	}
 
 	forward = append(forward,
-		// The VPC's own firewall checks inbound packets.
+		// The VPCNamespace's own firewall checks inbound packets.
 		fmt.Sprintf("-o %s -j ACCEPT", ours),
 		// Replies to inbound connections may leave through any device, because the client can be on any network.
 		fmt.Sprintf("-i %s -m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT", ours))
 
 	// Guests must not reach the cluster's machines. The operator can allow networks in GuestReach, but those machines'
-	// VXLAN ports stay blocked, because a guest could use them to inject packets into any VPC.
-	members := r.memberChain(h)
+	// VXLAN ports stay blocked, because a guest could use them to inject packets into any VPCNamespace.
+	members := r.clusterMachineChain(h)
 	for _, port := range h.tunnelPorts() {
 		if len(members.Rules) > 0 && len(h.GuestReach) > 0 {
 			forward = append(forward, fmt.Sprintf("-i %s -p udp -m udp --dport %d -j %s", ours, port, members.Name))
@@ -92,7 +92,7 @@ func addHostRules(h Host, r *HostNamespace) {
 }
 
 // clusterMachineChain returns the chain that drops packets for the cluster's own machines.
-func (r *HostNamespace) memberChain(h Host) Chain {
+func (r *HostNamespace) clusterMachineChain(h Host) Chain {
 	c := Chain{Name: r.ChainPrefix + "MEMBERS"}
 	for _, p := range aggregateAddresses(h.ClusterAddresses) {
 		c.Rules = append(c.Rules, fmt.Sprintf("-d %s -j DROP", p))
@@ -159,7 +159,7 @@ func addPoolRules(h Host, r *HostNamespace) {
 
 // ProxyAddresses returns the addresses for which the host answers ARP requests on the device r.ProxyLink: the public
 // addresses that it routes to its own VPCs. Other hosts may answer for the remaining public addresses.
-func (r HostNamespace) Proxies() (addresses []netip.Addr) {
+func (r HostNamespace) ProxyAddresses() (addresses []netip.Addr) {
 	for _, route := range r.Routes {
 		if route.Link != "" && route.To.IsSingleIP() && r.ProxyPool.Contains(route.To.Addr()) {
 			addresses = append(addresses, route.To.Addr())

@@ -18,10 +18,10 @@ type HopKind int
 // The kinds of next hops.
 const (
 	HopNone      HopKind = iota // no route, or a route whose target does not exist
-	HopLocal                    // within the VPC
+	HopLocal                    // within the VPCNamespace
 	HopInternet                 // the internet gateway, or its outbound-only variant for IPv6
 	HopInterface                // the interface of a NAT gateway, or of a guest that acts as a router
-	HopPeering                  // a peered VPC
+	HopPeering                  // a peered VPCNamespace
 )
 
 // Hop is where a packet goes next.
@@ -32,7 +32,7 @@ type Hop struct {
 }
 
 // lookupRoute returns where a subnet's route table sends packets for an address. The longest matching prefix wins. An
-// explicit route wins over an implicit route of the same length to one of the VPC's own blocks.
+// explicit route wins over an implicit route of the same length to one of the VPCNamespace's own blocks.
 func (v VPC) lookupRoute(s Subnet, to netip.Addr) Hop {
 	var best Hop
 	for _, c := range v.CIDRs {
@@ -55,7 +55,7 @@ func (v VPC) lookupRoute(s Subnet, to netip.Addr) Hop {
 
 	// An interface with SourceDestCheck may receive only packets for its own addresses. A route to it delivers those,
 	// and drops all others.
-	if best.Kind == HopNone && slices.ContainsFunc(v.Interfaces, func(i Interface) bool { return i.ID == best.ID && i.Has(to) }) {
+	if best.Kind == HopNone && slices.ContainsFunc(v.Interfaces, func(i Interface) bool { return i.ID == best.ID && i.HasAddress(to) }) {
 		best.Kind = HopLocal
 	}
 	return best
@@ -80,7 +80,7 @@ func (v VPC) resolveTarget(r SubnetRoute) Hop {
 	return h
 }
 
-// nextHop returns the address and subnet ID through which routes reach an interface, on this host or another. ok is
+// deliverToNextHop returns the address and subnet ID through which routes reach an interface, on this host or another. ok is
 // false if the interface cannot be a next hop: it is unknown, or it is on this host and accepts only its own addresses
 // (SourceDestCheck), or it is IPv6-only and the route is for IPv4.
 func (v VPC) nextHop(eni string) (ip netip.Addr, subnet string, ok bool) {
@@ -104,7 +104,7 @@ func (v VPC) nextHop(eni string) (ip netip.Addr, subnet string, ok bool) {
 	return netip.Addr{}, "", false
 }
 
-// RouteTable returns the number of a subnet's kernel routing table in its VPC's namespace.
+// RouteTable returns the number of a subnet's kernel routing table in its VPCNamespace's namespace.
 func RouteTable(subnetID string) int {
 	n, _ := strconv.ParseUint(idSuffix(subnetID, 7), 16, 32)
 	return 1<<28 | int(n)
@@ -112,7 +112,7 @@ func RouteTable(subnetID string) int {
 
 // realmOtherHost is the tag (see realms) on routes to interfaces on other hosts. Those hosts check the receiver's
 // security groups.
-const realmElsewhere = 1
+const realmOtherHost = 1
 
 // realms assigns a realm to each NAT gateway and router guest on this host, by interface ID. A realm is a 16-bit tag on
 // a route that firewall rules can match. It tells the rules which interface will receive a packet, which the
@@ -122,7 +122,7 @@ func (n *namespaceBuilder) realms() map[string]int {
 	for _, i := range n.unchecked() {
 		sum := sha256.Sum256([]byte(i.ID))
 		r := int(binary.BigEndian.Uint16(sum[:]))
-		for r <= realmElsewhere || taken[r] {
+		for r <= realmOtherHost || taken[r] {
 			r = (r + 1) & 0xffff
 		}
 		out[i.ID], taken[r] = r, true
@@ -153,11 +153,11 @@ func (n *namespaceBuilder) buildRoutes() {
 				add(n.route(n.vpc.resolveTarget(r), realms))
 			}
 		}
-		for _, r := range n.routesToChecked(s) {
+		for _, r := range n.routesToOwnAddresses(s) {
 			add(r)
 		}
 
-		// The implicit routes within the VPC lead to the subnets' bridges.
+		// The implicit routes within the VPCNamespace lead to the subnets' bridges.
 		for _, o := range n.vpc.Subnets {
 			switch local := n.vpc.lookupRoute(s, o.CIDR.Masked().Addr()).Kind == HopLocal; {
 			case n.family == IPv4 && local:
@@ -168,7 +168,7 @@ func (n *namespaceBuilder) buildRoutes() {
 			}
 		}
 		for _, c := range n.vpc.CIDRs {
-			add(Route{To: c.Masked(), Blackhole: true}) // addresses of the VPC that are in no subnet
+			add(Route{To: c.Masked(), Blackhole: true}) // addresses of the VPCNamespace that are in no subnet
 		}
 
 		// Without a default route, lookups would continue in the main table, which is for the namespace's own packets.
@@ -183,7 +183,7 @@ func (n *namespaceBuilder) buildRoutes() {
 // routesToOwnAddresses handles the subnet's routes whose target is an interface with SourceDestCheck. Such a route
 // drops all packets but those for the interface's own addresses, so this returns a more specific route for each of
 // these.
-func (n *namespaceBuilder) routesToChecked(s Subnet) (out []Route) {
+func (n *namespaceBuilder) routesToOwnAddresses(s Subnet) (out []Route) {
 	for _, r := range s.Routes {
 		if !strings.HasPrefix(r.Target, "eni-") {
 			continue
@@ -194,7 +194,7 @@ func (n *namespaceBuilder) routesToChecked(s Subnet) (out []Route) {
 		}
 
 		target := n.vpc.Interfaces[at]
-		for _, own := range target.ownBlocks() {
+		for _, own := range target.ownPrefixes() {
 			switch {
 			case n.vpc.lookupRoute(s, own.Addr()).ID != target.ID:
 			case n.family == IPv6:
@@ -217,7 +217,7 @@ func (n *namespaceBuilder) route(h Hop, realms map[string]int) Route {
 		via, subnet, _ := n.vpc.nextHop(h.ID)
 		r.Via, r.Link = via, BridgeName(subnet)
 		if n.family == IPv4 { // IPv6 routes have no realm, so Guard6.Hops marks their packets instead
-			r.Realm = cmp.Or(realms[h.ID], realmElsewhere)
+			r.Realm = cmp.Or(realms[h.ID], realmOtherHost)
 		}
 	case HopPeering:
 		r.Via, r.Link = n.peerNextHop(), PeeringName(h.ID)

@@ -20,7 +20,7 @@ func (n *namespaceBuilder) routers() []Interface {
 // unchecked returns the routers and NAT gateways on this host, which are the interfaces without SourceDestCheck.
 func (n *namespaceBuilder) unchecked() []Interface { return n.uncheckedInterfaces }
 
-// unchecked returns the VPC's interfaces on this host that have no source/destination check.
+// unchecked returns the VPCNamespace's interfaces on this host that have no source/destination check.
 func (v VPC) unchecked() []Interface {
 	var out []Interface
 	for _, i := range v.Interfaces {
@@ -31,7 +31,7 @@ func (v VPC) unchecked() []Interface {
 	return out
 }
 
-// hasMiddleboxes reports whether the VPC has a router or a NAT gateway on any host. Only then can an interface send
+// hasMiddleboxes reports whether the VPCNamespace has a router or a NAT gateway on any host. Only then can an interface send
 // from another's address, or a packet cross a host twice.
 func (v VPC) hasMiddleboxes() bool {
 	return slices.ContainsFunc(v.Interfaces, func(i Interface) bool { return !i.SourceDestCheck }) ||
@@ -44,7 +44,7 @@ func (r Remote) forwards() bool { return r.Router || r.NAT }
 // anyRemote reports whether an interface on another host satisfies the predicate. Middleboxes that were skipped as
 // invalid count too.
 func (v VPC) anyRemote(is func(Remote) bool) bool {
-	return slices.ContainsFunc(v.Remotes, is) || slices.ContainsFunc(v.skippedForwarders, is)
+	return slices.ContainsFunc(v.Remotes, is) || slices.ContainsFunc(v.skippedMiddleboxes, is)
 }
 
 // hasRouter reports whether subnet s has a router on any host.
@@ -60,46 +60,46 @@ func fromChain(i Interface) string { return "from-" + idSuffix(i.ID, 17) }
 func toChain(i Interface) string { return "to-" + idSuffix(i.ID, 17) }
 
 // matchFromInterface returns the iptables match for the packets that an interface sends.
-func (n *namespaceBuilder) fromInterface(i Interface) string {
+func (n *namespaceBuilder) matchFromInterface(i Interface) string {
 	return "-m physdev --physdev-in " + n.tap(i)
 }
 
 // matchesToInterface returns two iptables matches for packets to a router or a NAT gateway: one for bridged packets,
 // and one for routed packets.
-func (n *namespaceBuilder) toInterface(i Interface) []string {
-	return []string{fmt.Sprintf("-m physdev --physdev-out %s --physdev-is-bridged", n.tap(i)), n.routedTo(i)}
+func (n *namespaceBuilder) matchesToInterface(i Interface) []string {
+	return []string{fmt.Sprintf("-m physdev --physdev-out %s --physdev-is-bridged", n.tap(i)), n.matchRoutedTo(i)}
 }
 
 // matchRoutedTo matches the packets that are routed to a router or a NAT gateway. The firewall sees a routed packet before
 // its bridge port is chosen. So the match uses the route's realm, a tag that identifies the next hop.
-func (n *namespaceBuilder) routedTo(i Interface) string {
+func (n *namespaceBuilder) matchRoutedTo(i Interface) string {
 	if n.realmOf == nil {
 		n.realmOf = n.realms()
 	}
-	return n.viaRealm(n.realmOf[i.ID])
+	return n.matchRealm(n.realmOf[i.ID])
 }
 
 // ownAddressRules returns a rule for each address and IPv6 prefix of an interface. flag is -s (source) or -d
 // (destination), and target is the rule's action.
 func ownAddressRules(i Interface, flag, target string) (out []string) {
-	for _, own := range i.ownBlocks() {
+	for _, own := range i.ownPrefixes() {
 		out = append(out, fmt.Sprintf("%s %s %s", flag, own, target))
 	}
 	return out
 }
 
 // fromMiddleboxRules send the packets from each router and NAT gateway to its fromChain.
-func (n *namespaceBuilder) transitRules() (out []string) {
+func (n *namespaceBuilder) fromMiddleboxRules() (out []string) {
 	for _, i := range n.unchecked() {
-		out = append(out, n.fromInterface(i)+" -g "+fromChain(i))
+		out = append(out, n.matchFromInterface(i)+" -g "+fromChain(i))
 	}
 	return out
 }
 
 // toMiddleboxRules send the packets for each router and NAT gateway to its toChain.
-func (n *namespaceBuilder) deliveredRules() (out []string) {
+func (n *namespaceBuilder) toMiddleboxRules() (out []string) {
 	for _, i := range n.unchecked() {
-		for _, match := range n.toInterface(i) {
+		for _, match := range n.matchesToInterface(i) {
 			out = append(out, match+" -g "+toChain(i))
 		}
 	}
@@ -107,7 +107,7 @@ func (n *namespaceBuilder) deliveredRules() (out []string) {
 }
 
 // middleboxChains returns the fromChain and toChain of each router and NAT gateway.
-func (n *namespaceBuilder) uncheckedChains() (out []Chain) {
+func (n *namespaceBuilder) middleboxChains() (out []Chain) {
 	for _, i := range n.unchecked() {
 		from, to := natGatewayRules(i)
 		if !i.NAT {
@@ -128,13 +128,13 @@ func (n *namespaceBuilder) routerRules(r Interface) (from, to []string) {
 	// of that host's guests, so this would work only if the router and its client ran on the same host.
 	from = append(ownAddressRules(r, "-s", "-j RETURN"),
 		"-o gw -j DROP",
-		isOriginal+" "+hasLabel(labels.sent)+" -g "+chainIngress,
-		isReply+" "+hasLabel(labels.received)+" -g "+chainIngress,
-		matchRecordedReset(n.resetsOf(r))+" -g "+chainIngress)
+		matchOriginal+" "+matchLabel(labels.sent)+" -g "+chainIngress,
+		matchReply+" "+matchLabel(labels.received)+" -g "+chainIngress,
+		matchRecordedReset(n.routerResetSet(r))+" -g "+chainIngress)
 	to = append(ownAddressRules(r, "-d", "-j RETURN"),
-		isOriginal+" "+hasLabel(labels.received)+" -j ACCEPT",
-		isReply+" "+hasLabel(labels.sent)+" -j ACCEPT",
-		matchRecordedReset(n.resetsOf(r))+" -j ACCEPT")
+		matchOriginal+" "+matchLabel(labels.received)+" -j ACCEPT",
+		matchReply+" "+matchLabel(labels.sent)+" -j ACCEPT",
+		matchRecordedReset(n.routerResetSet(r))+" -j ACCEPT")
 
 	for _, g := range n.knownGroups(r) {
 		from = append(from, "-j "+g+"-out")
@@ -147,7 +147,7 @@ func (n *namespaceBuilder) routerRules(r Interface) (from, to []string) {
 // send from its own address, and pass replies back to its clients. It may receive any packet for another address, but
 // only replies at its own address.
 func natGatewayRules(i Interface) (from, to []string) {
-	from = append(ownAddressRules(i, "-s", "-g "+chainIngress), isReply+" -g "+chainIngress, "-j DROP")
+	from = append(ownAddressRules(i, "-s", "-g "+chainIngress), matchReply+" -g "+chainIngress, "-j DROP")
 	to = append(ownAddressRules(i, "-d", "-j RETURN"), "-j ACCEPT")
 	return from, to
 }

@@ -34,13 +34,13 @@ func (n *namespaceBuilder) groupRules(group string, rules []Rule, ingress bool) 
 }
 
 // anySubnetMatches is the result of subnetMatches for a rule that applies in all subnets: one empty match.
-var anySubnet = []string{""}
+var anySubnetMatches = []string{""}
 
 // subnetMatches returns the iptables matches that restrict a rule to certain subnets. A rule that names a group of a
-// peered VPC applies only in subnets with a route to that VPC, because another peered VPC may use the same addresses.
+// peered VPCNamespace applies only in subnets with a route to that VPCNamespace, because another peered VPCNamespace may use the same addresses.
 func (n *namespaceBuilder) subnetMatches(r Rule, ingress bool) []string {
 	if !n.peerGroups[r.Group] {
-		return anySubnet
+		return anySubnetMatches
 	}
 
 	p, _ := n.vpc.peerOfGroup(r.Group)
@@ -58,8 +58,8 @@ func (n *namespaceBuilder) subnetMatches(r Rule, ingress bool) []string {
 	return out
 }
 
-// peerOfGroup returns the peering to the VPC that owns a security group. It returns false for a group of this VPC or an
-// unknown group. If the group is another VPC's but there is no peering, it returns true and a placeholder whose ID no
+// peerOfGroup returns the peering to the VPCNamespace that owns a security group. It returns false for a group of this VPCNamespace or an
+// unknown group. If the group is another VPCNamespace's but there is no peering, it returns true and a placeholder whose ID no
 // route uses.
 func (v VPC) peerOfGroup(id string) (Peering, bool) {
 	if id == "" { // most rules name no group
@@ -150,23 +150,23 @@ func (r Rule) match(f Family, ingress bool) (string, error) {
 	switch r.Protocol {
 	case ProtocolAll:
 	case ProtocolTCP:
-		m += "-p tcp " + r.ports("tcp")
+		m += "-p tcp " + r.portMatch("tcp")
 	case ProtocolUDP:
-		m += "-p udp " + r.ports("udp")
+		m += "-p udp " + r.portMatch("udp")
 	case f.ICMP():
-		m += r.icmp(f)
+		m += r.icmpMatch(f)
 	default:
 		m += fmt.Sprintf("-p %d ", r.Protocol)
 	}
 
 	if set := cmp.Or(r.Group, r.PrefixList); set != "" {
-		m += "-m set --match-set " + f.set(set) + " " + side + " "
+		m += "-m set --match-set " + f.setName(set) + " " + side + " "
 	}
 	return m, nil
 }
 
 // portMatch returns the iptables match for the rule's destination ports, or "" for all ports.
-func (r Rule) ports(proto string) string {
+func (r Rule) portMatch(proto string) string {
 	switch {
 	case r.allPorts():
 		return ""
@@ -177,7 +177,7 @@ func (r Rule) ports(proto string) string {
 }
 
 // icmpMatch returns the iptables match for ICMP packets of the rule's type and code.
-func (r Rule) icmp(f Family) string {
+func (r Rule) icmpMatch(f Family) string {
 	protocol, byType := "-p icmp ", "-m icmp --icmp-type"
 	if f == IPv6 {
 		protocol, byType = "-p ipv6-icmp ", "-m icmp6 --icmpv6-type"

@@ -8,20 +8,20 @@ import (
 	"strings"
 )
 
-// This file plans PrivateLink, with which clients in one VPC (the consumer) reach a load balancer in another. They
-// connect to an endpoint, an interface in their own VPC. A ServiceLink is a veth pair (a virtual cable) between the
+// This file plans PrivateLink, with which clients in one VPCNamespace (the consumer) reach a load balancer in another. They
+// connect to an endpoint, an interface in their own VPCNamespace. A ServiceLink is a veth pair (a virtual cable) between the
 // namespaces of the endpoint and of one of the load balancer's interfaces (a node).
 //
 // The endpoint translates each packet's destination to the node's address on the link. The source remains the client's
-// address, which may also exist in the service's VPC or at another consumer. So the node tells connections apart by
+// address, which may also exist in the service's VPCNamespace or at another consumer. So the node tells connections apart by
 // their destination, and routes replies by a number (mark) that it stores with each connection (ADR 207).
 
 // ServiceLinkNamePrefix begins the device names of both ends of a ServiceLink.
-const ServiceLinkPattern = "pl-"
+const ServiceLinkNamePrefix = "pl-"
 
 // substituteSource replaces a client's source address if the load balancer node has the same address. The node would
 // otherwise drop the packet as coming from itself.
-var overlapSource = netip.MustParseAddr("169.254.0.4")
+var substituteSource = netip.MustParseAddr("169.254.0.4")
 
 // LinkEnd is one namespace's end of a ServiceLink.
 type LinkEnd struct {
@@ -48,17 +48,17 @@ func (e LinkEnd) Neighbour() Neighbour {
 // namespaces by interface ID. It does nothing while the endpoint or the node is on another host.
 func linkService(d *Desired, consumer Namespace, l ServiceLink, services map[string]*ServiceNamespace) error {
 	endpoint, node := services[l.Endpoint], services[l.Node]
-	if endpoint == nil || node == nil || endpoint.VPC != consumer.Name {
+	if endpoint == nil || node == nil || endpoint.VPCNamespace != consumer.Name {
 		return nil
 	}
 
-	provider := d.Namespaces[slices.IndexFunc(d.Namespaces, func(n Namespace) bool { return n.Name == node.VPC })].VPC
+	provider := d.Namespaces[slices.IndexFunc(d.Namespaces, func(n Namespace) bool { return n.Name == node.VPCNamespace })].VPC
 	balancer := provider.Interfaces[slices.IndexFunc(provider.Interfaces, func(i Interface) bool { return i.ID == l.Node })]
 	if !linkLocal.Contains(l.Address) || l.Address.As4()[2] == 0 || !balancer.Balancer || len(endpoint.LinkEnds) > 0 {
 		return fmt.Errorf("its address %v or its node %s is invalid", l.Address, l.Node)
 	}
 
-	name, mark := ServiceLinkPattern+idSuffix(l.Endpoint, 11), int(l.Address.As4()[2])<<8|int(l.Address.As4()[3])
+	name, mark := ServiceLinkNamePrefix+idSuffix(l.Endpoint, 11), int(l.Address.As4()[2])<<8|int(l.Address.As4()[3])
 	if slices.ContainsFunc(node.LinkEnds, func(e LinkEnd) bool { return e.Mark == mark || e.Name == name }) {
 		return fmt.Errorf("%s has another link with the same name or address", l.Node)
 	}
@@ -79,7 +79,7 @@ func linkService(d *Desired, consumer Namespace, l ServiceLink, services map[str
 			{Name: "PREROUTING", Policy: "ACCEPT", Rules: []string{restore}},
 			{Name: "OUTPUT", Policy: "ACCEPT", Rules: []string{restore}},
 		}})
-		// Guests of the service's VPC (on eth0) must not reach the node's addresses on its links, which are all
+		// Guests of the service's VPCNamespace (on eth0) must not reach the node's addresses on its links, which are all
 		// link-local.
 		tableNamed(node.Tables, "filter").add("INPUT", fmt.Sprintf("-d %s -i eth0 -j DROP", linkLocal))
 	}
@@ -89,9 +89,9 @@ func linkService(d *Desired, consumer Namespace, l ServiceLink, services map[str
 	return nil
 }
 
-// endpointTables returns the firewall of a PrivateLink endpoint. Only the consumer's VPC (eth0) can open connections,
-// and that VPC has already checked the endpoint's security groups. service is the load balancer's address on the link,
-// and node is its address in its own VPC. admitted has the rules for the connections that the service accepts.
+// endpointTables returns the firewall of a PrivateLink endpoint. Only the consumer's VPCNamespace (eth0) can open connections,
+// and that VPCNamespace has already checked the endpoint's security groups. service is the load balancer's address on the link,
+// and node is its address in its own VPCNamespace. admitted has the rules for the connections that the service accepts.
 func endpointTables(end LinkEnd, service, node netip.Addr, admitted []string) []Table {
 	const chainService = "service"
 	return []Table{
@@ -116,14 +116,14 @@ func endpointTables(end LinkEnd, service, node netip.Addr, admitted []string) []
 			{Name: "INPUT", Policy: "ACCEPT"},
 			{Name: "OUTPUT", Policy: "ACCEPT"},
 			{Name: "POSTROUTING", Policy: "ACCEPT", Rules: []string{
-				fmt.Sprintf("-s %s/32 -o %s -j SNAT --to-source %s", node, end.Name, overlapSource),
+				fmt.Sprintf("-s %s/32 -o %s -j SNAT --to-source %s", node, end.Name, substituteSource),
 			}},
 		}},
 	}
 }
 
 // consumerIngressRules compiles an interface's ingress rules for clients in other VPCs. It skips rules that name a
-// security group as their source, because these clients belong to no group of this VPC.
+// security group as their source, because these clients belong to no group of this VPCNamespace.
 func (v VPC) consumerIngressRules(i Interface) []string {
 	var out []string
 	for _, g := range v.Groups {
@@ -148,7 +148,7 @@ func (v VPC) consumerIngressRules(i Interface) []string {
 }
 
 // writeBalancerSettings prints the settings that only load balancer nodes and PrivateLink endpoints have.
-func (x ServiceNamespace) writeNode(b *strings.Builder) {
+func (x ServiceNamespace) writeBalancerSettings(b *strings.Builder) {
 	if x.Relays {
 		fmt.Fprintf(b, "  relays from %s\n", RelayRange)
 	}

@@ -60,7 +60,9 @@ func (s State) admittedBy(end int) bool { return s.has(end) || s.unlabelled() }
 
 // AdmittedByEitherEnd reports whether the source or the destination has admitted the connection. Such a conntrack entry
 // has seen both directions, whereas an entry that only a router has admitted may have seen only one.
-func (s State) HasEnd() bool { return s.admittedBy(labelSource) || s.admittedBy(labelDestination) }
+func (s State) AdmittedByEitherEnd() bool {
+	return s.admittedBy(labelSource) || s.admittedBy(labelDestination)
+}
 
 // Union merges two hosts' states of the same connection, as is needed when a guest migrates.
 func (s State) Union(other State) State {
@@ -151,10 +153,10 @@ func (s State) presentLabels(r routerLabels) []int {
 }
 
 // matchLabel returns the iptables match for connections that have a label, as iptables-save prints it.
-func hasLabel(label int) string { return fmt.Sprintf(`-m connlabel --label "%d"`, label) }
+func matchLabel(label int) string { return fmt.Sprintf(`-m connlabel --label "%d"`, label) }
 
 // matchNoLabel returns the iptables match for connections that lack a label.
-func lacksLabel(label int) string { return fmt.Sprintf(`-m connlabel ! --label "%d"`, label) }
+func matchNoLabel(label int) string { return fmt.Sprintf(`-m connlabel ! --label "%d"`, label) }
 
 // setLabel returns the iptables match that sets a label on the packet's connection.
-func setLabel(label int) string { return hasLabel(label) + " --set" }
+func setLabel(label int) string { return matchLabel(label) + " --set" }

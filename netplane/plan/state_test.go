@@ -65,10 +65,10 @@ func TestInboundACLBesideEarlierReleases(t *testing.T) {
 
 func TestThrottle(t *testing.T) {
 	a, b, c := netip.MustParsePrefix("198.51.100.1/32"), netip.MustParsePrefix("198.51.100.2/32"), netip.MustParsePrefix("198.51.100.3/32")
-	held := map[string]map[netip.Prefix]int{"large": {a: 4000, b: spareConnections}, "small": {c: 1000}}
+	held := map[string]map[netip.Prefix]int{"large": {a: 4000, b: guaranteedConnections}, "small": {c: 1000}}
 
 	for free, want := range map[int][]netip.Prefix{5000: nil, 4100: {a}, 1000: {a, c}} {
-		if got := Throttle(held, free); !slices.Equal(got, want) {
+		if got := AddressesToThrottle(held, free); !slices.Equal(got, want) {
 			t.Errorf("with %d free entries: got %v, want %v", free, got, want)
 		}
 	}

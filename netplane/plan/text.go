@@ -80,7 +80,7 @@ func (n Namespace) write(b *strings.Builder) {
 
 // write appends the service's namespace to the plan's text.
 func (x ServiceNamespace) write(b *strings.Builder) {
-	fmt.Fprintf(b, "namespace %s behind %s of %s\n", x.Name, x.Port, x.VPC)
+	fmt.Fprintf(b, "namespace %s behind %s of %s\n", x.Name, x.Port, x.VPCNamespace)
 	writeSysctls(b, x.Sysctls)
 	writeTables(b, "iptables", x.Tables)
 	if x.VPN != nil {
@@ -89,7 +89,7 @@ func (x ServiceNamespace) write(b *strings.Builder) {
 	}
 	n := x.Network()
 	writeLinks(b, []Link{x.Link}, n.Addresses, n.Routes, n.Neighbours)
-	x.writeNode(b)
+	x.writeBalancerSettings(b)
 }
 
 // write appends the IPv6 checks to the plan's text. g may be nil.
@@ -99,12 +99,12 @@ func (g *Guard6) write(b *strings.Builder) {
 	}
 	b.WriteString("  nftables\n")
 	for _, br := range g.Bridges {
-		fmt.Fprintf(b, "    solicitations on %s are answered with %s\n", br, g.Router)
+		fmt.Fprintf(b, "    solicitations on %s are answered with %s\n", br, g.RouterMAC)
 	}
-	for _, o := range g.Owners {
+	for _, o := range g.PortAddresses {
 		fmt.Fprintf(b, "    %s has %s\n", o.Port, o.Prefix)
 	}
-	for _, port := range g.Unchecked {
+	for _, port := range g.UncheckedPorts {
 		fmt.Fprintf(b, "    %s is unchecked\n", port)
 	}
 	for _, h := range g.Hops {
@@ -129,7 +129,7 @@ func (r HostNamespace) write(b *strings.Builder) {
 	for _, j := range r.Jumps {
 		fmt.Fprintf(b, "  jump %s %s -> %s\n", j.Table, j.Chain, j.To)
 	}
-	for _, a := range r.Proxies() {
+	for _, a := range r.ProxyAddresses() {
 		fmt.Fprintf(b, "  proxy %s dev %s\n", a, r.ProxyLink)
 	}
 	r.IPv6.write(b)

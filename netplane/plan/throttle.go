@@ -6,20 +6,20 @@ import (
 	"slices"
 )
 
-// The kernel's connection tracker has a table of limited size in each network namespace, so no VPC can fill the table
+// The kernel's connection tracker has a table of limited size in each network namespace, so no VPCNamespace can fill the table
 // of another. But connections to the outside also cross the host's namespace, whose table all accounts share with the
 // host itself.
 
 // guaranteedConnections is how many connections an address may always have. An account's quiet guests thus keep working
 // while another of its guests is throttled.
-const spareConnections = 256
+const guaranteedConnections = 256
 
 // AddressesToThrottle returns the public addresses that must not open or accept further connections. held has the
 // number of entries that each account's addresses occupy in the host's table. free is the number of unused entries.
 //
 // An account is throttled when it occupies as many entries as are still free. One account thus gets at most half of the
 // table, the next account half of the rest, and so on.
-func Throttle(held map[string]map[netip.Prefix]int, free int) (throttled []netip.Prefix) {
+func AddressesToThrottle(held map[string]map[netip.Prefix]int, free int) (throttled []netip.Prefix) {
 	for _, addresses := range held {
 		total := 0
 		for _, n := range addresses {
@@ -30,7 +30,7 @@ func Throttle(held map[string]map[netip.Prefix]int, free int) (throttled []netip
 		}
 
 		for address, n := range addresses {
-			if n > spareConnections {
+			if n > guaranteedConnections {
 				throttled = append(throttled, address)
 			}
 		}

@@ -32,8 +32,8 @@ func (h Host) tunnelPorts() []int {
 	return slices.Compact(ports)
 }
 
-// addTunnelFilter makes the host accept VXLAN packets only from hosts that share a VPC with it. VXLAN has no
-// authentication, so any other sender could inject frames into a VPC. vnis are the VXLAN network identifiers (VNIs) of
+// addTunnelFilter makes the host accept VXLAN packets only from hosts that share a VPCNamespace with it. VXLAN has no
+// authentication, so any other sender could inject frames into a VPCNamespace. vnis are the VXLAN network identifiers (VNIs) of
 // Mica's tunnels, and members are the VPCs' interfaces on other hosts. Other software's tunnels keep working if the
 // kernel can match packets by VNI.
 func (r *HostNamespace) addTunnelFilter(h Host, vnis []int, members []Remote) {
@@ -66,10 +66,10 @@ func (r *HostNamespace) addTunnelFilter(h Host, vnis []int, members []Remote) {
 	if h.NoVNIMatch {
 		guard.Rules = append(guard.Rules, "-j DROP")
 	} else {
-		guard.Rules = append(guard.Rules, dropVNIs(vnis)...)
+		guard.Rules = append(guard.Rules, dropVNIRules(vnis)...)
 	}
 
-	// Call the chain first in Mica's INPUT chain. That chain does not exist yet if no VPC has an internet gateway, and
+	// Call the chain first in Mica's INPUT chain. That chain does not exist yet if no VPCNamespace has an internet gateway, and
 	// is then created below.
 	jump := fmt.Sprintf("-p udp -m udp --dport %d -j %s", h.TunnelPort, guard.Name)
 	for i, t := range r.Tables {
@@ -92,7 +92,7 @@ func (r *HostNamespace) addTunnelFilter(h Host, vnis []int, members []Remote) {
 // dropVNIRules returns rules that drop VXLAN packets with the given network identifiers. iptables cannot parse VXLAN, so
 // the u32 match reads raw bytes. Its expression skips the IP header, and compares the three bytes at offset 12 from the
 // start of the UDP header.
-func dropVNIs(vnis []int) []string {
+func dropVNIRules(vnis []int) []string {
 	const most = 10 // the limit of values in one u32 match
 	slices.Sort(vnis)
 	var out []string

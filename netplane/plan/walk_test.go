@@ -204,7 +204,7 @@ func TestChainsAndModelAgree(t *testing.T) {
 			p := packet{Flow: f, in: side(v, f.Src), dnat: f.NATDst.IsValid()}
 			p.out, p.realm = route(d.Namespaces[0], p.in, f.Dst)
 			if slices.ContainsFunc(v.Remotes, func(r plan.Remote) bool {
-				return plan.Interface{PrivateIP: r.PrivateIP, IPv6: r.IPv6, Prefixes6: r.Prefixes6}.Has(f.Src)
+				return plan.Interface{PrivateIP: r.PrivateIP, IPv6: r.IPv6, Prefixes6: r.Prefixes6}.HasAddress(f.Src)
 			}) {
 				p.port = plan.TunnelName(v.Subnets[0].ID) // routed where it started, it comes by its destination's subnet
 			}

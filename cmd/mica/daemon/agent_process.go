@@ -226,7 +226,7 @@ func (h *agentProcess) configs(ctx context.Context, cfg *settings.Config, log *s
 	}
 	driver := openDriver(cfg, log, host, base.Topology)
 	h.close = driver.Close
-	base.Hypervisor, base.Images, base.Metrics, base.Blocks, base.VolumesAtOnce = driver, h.images, l.metrics, blockServer(cfg.RunDir), cfg.VolumesAtOnce
+	base.Hypervisor, base.Images, base.Metrics, base.Blocks, base.UseVolumesWhileLoading = driver, h.images, l.metrics, blockServer(cfg.RunDir), cfg.VolumesAtOnce
 	base.GuestMetrics = cfg.GuestMetrics
 	base.Devices = hostdev.Linux{}
 	base.Drives = smart.NewReader().Read
@@ -262,7 +262,7 @@ func guestHost(ctx context.Context, cfg *settings.Config, log *slog.Logger) (hyp
 			return "", host, fmt.Errorf("emulator: %w; specify the path of a QEMU binary, or omit the setting", err)
 		}
 	}
-	result, err := accel.Cached(ctx, filepath.Join(cfg.DataDir, "agent", "accel"), cfg.Emulator, cfg.AccelMode())
+	result, err := accel.MeasureCached(ctx, filepath.Join(cfg.DataDir, "agent", "accel"), cfg.Emulator, cfg.AccelMode())
 	if err != nil {
 		return "", host, fmt.Errorf("acceleration: %w", err)
 	}
@@ -334,10 +334,10 @@ func simulated(base agent.Config, cfg *settings.Config) ([]agent.Config, error) 
 		} else if c.HostID, err = hostID(c.DataDir); err != nil {
 			return nil, err
 		}
-		if c.Disk, err = simdisk.OpenHost(c.DataDir); err != nil {
+		if c.SimDisk, err = simdisk.OpenHost(c.DataDir); err != nil {
 			return nil, err
 		}
-		options := sim.Options{Disk: c.Disk}
+		options := sim.Options{Disk: c.SimDisk}
 		if models := cfg.SimCPUModels; len(models) > 0 && c.Arch != "arm64" {
 			c.CPU = models[n/len(zones)%len(models)] // the hosts of a zone take turns
 			if options.Processor, err = sim.ProcessorNamed(c.CPU); err != nil {

@@ -110,5 +110,5 @@ func FollowNextServer(cfg *settings.Config) error {
 	if err := followNext(cfg); err != nil {
 		return err
 	}
-	return serverlink.Forget(cfg.AgentDir())
+	return serverlink.ForgetMembers(cfg.AgentDir())
 }

@@ -183,7 +183,7 @@ func (s *serverProcess) joinCluster(ctx context.Context) {
 		return s.operator.ImportHere(s.cluster.Operator(h, answeredHere), s.cluster.Leads)
 	})
 	s.dispatch.Leader, s.dispatch.HostOf = s.leader, cluster.HostOf
-	s.network = s.dispatch.NewServer(grpc.Creds(cluster.Credentials()))
+	s.network = s.dispatch.NewGRPCServer(grpc.Creds(cluster.Credentials()))
 	s.bg.wg.Go(func() { s.end(s.network.Serve(s.cluster.Agents())) })
 	s.bg.wg.Go(func() { s.cluster.Run(ctx) })
 }

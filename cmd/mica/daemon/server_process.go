@@ -204,7 +204,7 @@ func (s *serverProcess) newDispatch() *dispatch.Server {
 	}
 	s.metrics.MustRegister(prometheus.NewCounterFunc(prometheus.CounterOpts{
 		Name: "mica_dispatch_differences_total", Help: "Hosts whose assignments differed from the state. This indicates a bug in Mica.",
-	}, func() float64 { return float64(d.Differences()) }))
+	}, func() float64 { return float64(d.Inconsistencies()) }))
 	return d
 }
 
@@ -218,7 +218,7 @@ func (s *serverProcess) startLoops(ctx context.Context, parts *assembly.Server, 
 	if err != nil {
 		return err
 	}
-	s.agents = s.dispatch.NewServer()
+	s.agents = s.dispatch.NewGRPCServer()
 	c, bg := newGroup(ctx)
 	s.bg = bg
 	s.joinCluster(c)

@@ -40,7 +40,7 @@ func hasRecoverableGuests(v store.View) bool {
 		if h.Storage == "" && !h.Guardian {
 			continue
 		}
-		if lifecycle.GuardedOn(v, h) != (lifecycle.GuardCounts{}) {
+		if lifecycle.GuardCountsOf(v, h) != (lifecycle.GuardCounts{}) {
 			return true
 		}
 	}

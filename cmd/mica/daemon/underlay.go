@@ -20,8 +20,8 @@ func setMigrationPeers(c *settings.Agent, a *agent.Config, member *pki.Member, a
 	if !a.Underlay.IsValid() || c.MovePort == 0 || (c.Hypervisor == "sim" && !a.Underlay.IsLoopback()) {
 		return
 	}
-	a.Migration = netip.AddrPortFrom(a.Underlay, uint16(c.MovePort)).String()
-	a.Peers = &migrate.TLS{Member: member, Listen: a.Migration, Accept: accept}
+	a.PeerAddress = netip.AddrPortFrom(a.Underlay, uint16(c.MovePort)).String()
+	a.Peers = &migrate.TLS{Member: member, Listen: a.PeerAddress, Accept: accept}
 }
 
 // defaultUnderlay gives the host of `mica up` the address of its server's cluster port, unless the settings name another.

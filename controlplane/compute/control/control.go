@@ -66,7 +66,7 @@ func (c *Control) Loops() []reconcile.Loop {
 			Do: whenDue("ForgetTarget", ignoreNow(balancing.Drained), func(tx *store.Tx, id string, _ time.Time) error { return balancing.TargetGone(tx, id) })},
 		{Name: "VPC peering", Keys: reconcile.Rows(store.Peerings, nil),
 			Do: whenDue("TendPeering", ignoreNow(lifecycle.PeeringDue), func(tx *store.Tx, id string, _ time.Time) error { return lifecycle.ReconcilePeering(tx, id) })},
-		{Name: "recycle bin", Keys: func(v store.View) iter.Seq[string] { return lifecycle.Binned(v) }, Do: whenDue("EmptyRecycleBin", ignoreNow(lifecycle.BinExpiry), lifecycle.EmptyBin), Interval: 6 * time.Second},
+		{Name: "recycle bin", Keys: func(v store.View) iter.Seq[string] { return lifecycle.RecycleBinIDs(v) }, Do: whenDue("EmptyRecycleBin", ignoreNow(lifecycle.BinExpiry), lifecycle.DeleteExpiredFromBin), Interval: 6 * time.Second},
 		{Name: "snapshot upload", Keys: openUploads, Do: whenDue("AbandonUpload", ignoreNow(lifecycle.UploadDue), lifecycle.AbandonUpload), Interval: 6 * time.Second},
 	}
 }

@@ -148,7 +148,7 @@ func TestReservedCapacity(t *testing.T) {
 			t.Fatalf("no room was found: %+v", r)
 		}
 		for _, id := range []string{"host-1", "host-2"} {
-			if !lifecycle.Indexed(db.Stale(), scheduler.Policy{}, id) {
+			if !lifecycle.IsIndexCurrent(db.Stale(), scheduler.Policy{}, id) {
 				t.Errorf("%s is not in the index", id)
 			}
 		}

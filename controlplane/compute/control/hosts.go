@@ -19,7 +19,7 @@ func (c *Control) reconcileHosts(ctx context.Context, db store.DB, _ string, now
 	v := db.Stale()
 	var stale []string
 	for h := range store.Hosts.List(v) {
-		if lifecycle.RetryDue(h, now) || !lifecycle.Indexed(v, c.Placement, h.ID) {
+		if lifecycle.RetryDue(h, now) || !lifecycle.IsIndexCurrent(v, c.Placement, h.ID) {
 			stale = append(stale, h.ID)
 		}
 	}
@@ -41,7 +41,7 @@ func (c *Control) reconcileHosts(ctx context.Context, db store.DB, _ string, now
 		stale = stale[len(batch):]
 		err := db.Update(ctx, store.Meta{Action: "IndexHosts", Actor: "control"}, func(tx *store.Tx) error {
 			for _, id := range batch {
-				if err := errors.Join(lifecycle.Retry(tx, id), lifecycle.Index(tx, c.Placement, id)); err != nil {
+				if err := errors.Join(lifecycle.AllowTrialLaunch(tx, id), lifecycle.UpdateIndex(tx, c.Placement, id)); err != nil {
 					return err
 				}
 			}

@@ -159,13 +159,13 @@ func (a *assigner) addVolume(v *model.Volume, incoming bool) {
 		out.Replaces = v.Ancestors[0]
 	}
 
-	a.setOrigin(v, out)
+	a.setSourceSnapshot(v, out)
 	a.setCD(v, out)
 	a.put("volume/"+v.ID, &agentpb.Item{Value: &agentpb.Item_Volume{Volume: out}})
 }
 
 // setSourceSnapshot describes in out the snapshot from which a volume is created, if there is one.
-func (a *assigner) setOrigin(v *model.Volume, out *agentpb.Volume) {
+func (a *assigner) setSourceSnapshot(v *model.Volume, out *agentpb.Volume) {
 	if v.ImageDigest != "" || v.Source() == "" {
 		return
 
@@ -176,7 +176,7 @@ func (a *assigner) setOrigin(v *model.Volume, out *agentpb.Volume) {
 	out.Restored, out.Fetch = v.Restore != "", v.Restore == model.RestoreFetching
 
 	if s := store.Snapshots.Get(a.r, v.Source()); s != nil {
-		out.SnapshotKey = plainKey(s)
+		out.SnapshotKey = keyUnlessKMS(s)
 
 		// A snapshot can contain UEFI variables, which are firmware settings such as the boot order. The guest gets
 		// them only if the volume was attached as its root after the launch (the original root has no Attachment). The
@@ -207,7 +207,7 @@ func (a *assigner) snapshotPeer(s *model.Snapshot) *agentpb.PeerRepository {
 	if h := store.Hosts.Get(a.r, a.host); h == nil || h.MountsSnapshot(s) {
 		return nil
 	}
-	if peer := lifecycle.PeerWith(a.r, s); peer != nil {
+	if peer := lifecycle.HostServing(a.r, s); peer != nil {
 		return &agentpb.PeerRepository{Host: peer.ID, Address: peer.Migration, Id: s.Repository}
 	}
 	return nil
@@ -220,7 +220,7 @@ func (a *assigner) addForeignVolume(v *model.Volume) {
 	if v.From == a.host {
 		out.To, out.Label = v.Host, toLabel(v)
 		if v.Loading { // the file must be completely filled from its snapshot before it is copied
-			a.setOrigin(v, out)
+			a.setSourceSnapshot(v, out)
 		}
 	} else {
 		out.Deleted = true
@@ -269,7 +269,7 @@ func (a *assigner) addBoot(b *model.Boot, i *model.Instance) {
 		Recoverable: lifecycle.Recoverable(a.r, i, b), Replicated: lifecycle.ReplicaInterval(a.r, i) > 0, LogConsole: a.hasLogGroup(i.Owned, model.ConsoleGroup),
 		Pinning: toPinning(b.Pinning), Burstable: i.CPUClass == model.CPUBurstable,
 		ShutdownAction: i.ShutdownAction, AcceptedUnixNano: b.Created.UnixNano(), Metadata: a.metadata(b, i),
-		ProbeSettings: toProbeSettings(i), CpuCredits: a.cpuCredits(b, i), Guard: a.guard(b.Guard),
+		ProbeSettings: toProbeSettings(i), CpuCredits: a.cpuCredits(b, i), Guard: a.guardSetting(b.Guard),
 	}
 	if slices.Contains(i.Firmware, model.FirmwareVariables) {
 		if image := store.Images.Get(a.r, i.ImageID); image != nil {

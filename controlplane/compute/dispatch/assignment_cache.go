@@ -253,7 +253,7 @@ func (s *Server) acquireCache() (all *assignmentCache, done func()) {
 		f.recomputeDirty()
 		s.cache = f
 		go f.run(s.DB, f.stop)
-		go f.checkConsistency(s.Log, func() { s.differences.Add(1) }, f.stop)
+		go f.checkConsistency(s.Log, func() { s.inconsistencies.Add(1) }, f.stop)
 	}
 
 	f.users++

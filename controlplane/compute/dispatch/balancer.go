@@ -19,7 +19,7 @@ import (
 // balancerConfig returns the configuration of a load balancer node, which is the proxy that a host runs for a load
 // balancer in one availability zone. It returns nil if node is another kind of network service, or should not be
 // running.
-func (a *assigner) balancer(node *model.NetworkNode, zone string) *agentpb.Balancer {
+func (a *assigner) balancerConfig(node *model.NetworkNode, zone string) *agentpb.Balancer {
 	b := store.LoadBalancers.Get(a.r, node.Balancer)
 	if b == nil || !nodeShouldRun(node) {
 		return nil
@@ -35,10 +35,10 @@ func (a *assigner) balancer(node *model.NetworkNode, zone string) *agentpb.Balan
 		out.LogTokens[name] = g.Token
 	}
 	for l := range store.ListenersByBalancer.All(a.r, b.ID) {
-		out.Listeners = append(out.Listeners, a.listener(l))
+		out.Listeners = append(out.Listeners, a.listenerConfig(l))
 	}
 	for _, g := range balancing.GroupsOf(a.r, b.ID) {
-		out.Groups = append(out.Groups, a.targetGroup(b, g, zone))
+		out.Groups = append(out.Groups, a.targetGroupConfig(b, g, zone))
 		if g.ClientAddress == model.ClientAddressKept {
 			out.PrivateIp = addrString(node.PrivateIP)
 		}
@@ -57,7 +57,7 @@ const vxlanPort = 4789
 
 // listenerConfig returns the configuration of one port of a load balancer: its protocol, TLS settings and routing
 // rules.
-func (a *assigner) listener(l *model.Listener) *agentpb.Balancer_Listener {
+func (a *assigner) listenerConfig(l *model.Listener) *agentpb.Balancer_Listener {
 	out := &agentpb.Balancer_Listener{Protocol: l.Protocol, Port: int32(l.Port), AlpnPolicy: l.ALPN, Mutual: l.Mutual.Mode, AnyAge: l.Mutual.AnyAge}
 	out.Attributes = l.AllAttributes()
 	if s := store.TrustStores.Get(a.r, l.Mutual.TrustStore); s != nil {
@@ -116,7 +116,7 @@ func toRoute(rule *model.ListenerRule) *agentpb.Balancer_Route {
 
 // targetGroupConfig returns a target group's health check and targets (the backends that receive requests), for the
 // node of load balancer b in an availability zone.
-func (a *assigner) targetGroup(b *model.LoadBalancer, g *model.TargetGroup, zone string) *agentpb.Balancer_TargetGroup {
+func (a *assigner) targetGroupConfig(b *model.LoadBalancer, g *model.TargetGroup, zone string) *agentpb.Balancer_TargetGroup {
 	out := &agentpb.Balancer_TargetGroup{Arn: g.ID, Protocol: g.Protocol, Version: g.Version, Attributes: g.AllAttributes()}
 	out.KeepsClient = g.ClientAddress == model.ClientAddressKept
 	if c := g.Check; !c.Off {
@@ -141,7 +141,7 @@ func (a *assigner) targetGroup(b *model.LoadBalancer, g *model.TargetGroup, zone
 }
 
 // fromNodeStatus converts a host's report about a load balancer node and the health of its targets.
-func nodeReport(n *agentpb.NodeStatus) balancing.NodeReport {
+func fromNodeStatus(n *agentpb.NodeStatus) balancing.NodeReport {
 	out := balancing.NodeReport{ID: n.Id, Failure: n.Failure, Silent: n.Silent, Targets: map[string]model.TargetSeen{}}
 	for id, h := range n.Targets {
 		out.Targets[id] = model.TargetSeen{State: h.GetState(), Reason: h.GetReason(), Text: h.GetText()}

@@ -12,7 +12,7 @@ import (
 // clientVPNConfig returns the configuration of the VPN server that a host runs in one subnet of a Client VPN endpoint.
 // node is that server's row, and n is its interface. It also makes the host receive the flow logs of that interface. It
 // returns nil if node is another kind of network service or is being removed, or if the account is suspended.
-func (a *assigner) clientVPN(node *model.NetworkNode, n *model.Interface) *agentpb.ClientVPN {
+func (a *assigner) clientVPNConfig(node *model.NetworkNode, n *model.Interface) *agentpb.ClientVPN {
 	if node.ClientVPN == "" || !nodeShouldRun(node) {
 		return nil
 	}

@@ -21,7 +21,7 @@ func TestAnUploadStaysActiveOnAHostWhoseClockIsBehind(t *testing.T) {
 	ses, hostsTime := newSession(hostA, nil), now.Add(-8*time.Hour)
 	ses.recordClockOffset(hostsTime.UnixNano(), now)
 	status := &agentpb.SnapshotStatus{Id: "snap", State: agentpb.SnapshotStatus_PENDING, Written: hostsTime.Unix()}
-	require.NoError(t, s.report(t.Context(), ses, &agentpb.Report{Snapshots: []*agentpb.SnapshotStatus{status}}))
+	require.NoError(t, s.writeReport(t.Context(), ses, &agentpb.Report{Snapshots: []*agentpb.SnapshotStatus{status}}))
 
 	if written := store.Snapshots.Get(s.DB.Stale(), "snap").Upload.Written; written.Before(now) {
 		t.Errorf("the upload counts as idle for %v", now.Sub(written))

@@ -23,7 +23,7 @@ import (
 
 // keyUnlessKMS returns a snapshot's key if the key may be sent in an assignment. It returns nil for a KMS-encrypted
 // snapshot, whose key the host must request.
-func plainKey(s *model.Snapshot) []byte {
+func keyUnlessKMS(s *model.Snapshot) []byte {
 	if s.KMSKey != "" {
 		return nil
 	}

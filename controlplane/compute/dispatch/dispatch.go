@@ -82,9 +82,9 @@ type Server struct {
 	// Authorities returns the CA certificates (PEM) with which guests verify the API's certificate.
 	Authorities func() []byte
 
-	serverList  serverListCache        // the list of the cluster's servers that is sent to hosts
-	clusterID   atomic.Pointer[string] // identifies this cluster to hosts; nil until the method history has computed it
-	differences atomic.Int64           // how often a host's cached assignments were found to be wrong
+	serverList      serverListCache        // the list of the cluster's servers that is sent to hosts
+	clusterID       atomic.Pointer[string] // identifies this cluster to hosts; nil until the method history has computed it
+	inconsistencies atomic.Int64           // how often a host's cached assignments were found to be wrong
 
 	mu             sync.Mutex
 	cache          *runningCache           // the connected hosts' assignments; nil while no host is connected
@@ -98,7 +98,7 @@ type Server struct {
 
 // Inconsistencies returns how often a periodic check found that a host's cached assignments differed from those
 // computed from scratch. A value other than zero indicates a bug.
-func (s *Server) Differences() int64 { return s.differences.Load() }
+func (s *Server) Inconsistencies() int64 { return s.inconsistencies.Load() }
 
 // session is the server's side of one agent's connection.
 type session struct {
@@ -191,7 +191,7 @@ func (s *Server) Session(stream agentpb.Control_SessionServer) error {
 	ses := newSession(hello.HostId, ctx.Done())
 	ses.hostName, ses.agentVersion = hello.Name, hello.Version
 	ses.recordClockOffset(hello.ClockUnixNano, s.DB.Stale().Now())
-	ses.acceptsParts, ses.form = hello.Parts, formOf(hello)
+	ses.acceptsParts, ses.form = hello.Parts, interfaceFormOf(hello)
 	s.addSession(ses)
 	defer s.removeSession(ses)
 
@@ -273,7 +273,7 @@ func (s *Server) register(ctx context.Context, h *agentpb.Hello) error {
 		row.Underlay, _ = netip.ParseAddr(h.Underlay)
 		row.TunnelPort, row.Addresses = int(h.TunnelPort), parseAddrs(h.Addresses)
 
-		if err := noteRestores(tx, &row); err != nil {
+		if err := updateRestoreCount(tx, &row); err != nil {
 			return err
 		}
 		if old != nil && reflect.DeepEqual(row, *old) {
@@ -407,7 +407,7 @@ func (s *Server) receive(ctx context.Context, stream agentpb.Control_SessionServ
 		s.mu.Unlock()
 		switch k := msg.Kind.(type) {
 		case *agentpb.FromAgent_Report:
-			if err := s.report(ctx, ses, k.Report); err != nil {
+			if err := s.writeReport(ctx, ses, k.Report); err != nil {
 				// The agent reports everything again when it reconnects.
 				return status.Errorf(codes.Unavailable, "report: %v", err)
 			}

@@ -17,10 +17,10 @@ func (a *assigner) fileServer(v *model.Volume) *agentpb.FileServer {
 
 	h := store.Hosts.Get(a.r, a.host)
 	out := &agentpb.FileServer{
-		FileSystem: f.ID, Serve: lifecycle.ServesFiles(f, v), ReadOnly: f.ReadOnly, SquashRoot: f.SquashRoot,
+		FileSystem: f.ID, Serve: lifecycle.ShouldServeFiles(f, v), ReadOnly: f.ReadOnly, SquashRoot: f.SquashRoot,
 		Open:    v.Made && !store.Accounts.Get(a.r, f.Account).Locked(),
-		Guarded: h != nil && lifecycle.GuardsFiles(a.r, f, h), Replicated: lifecycle.FileReplicaInterval(a.r, f) > 0, Ticket: f.Server.Ticket,
-		Guard: a.guard(f.Guard),
+		Guarded: h != nil && lifecycle.NeedsFileGuard(a.r, f, h), Replicated: lifecycle.FileReplicaInterval(a.r, f) > 0, Ticket: f.Server.Ticket,
+		Guard: a.guardSetting(f.Guard),
 	}
 	if f.MoveTo != "" {
 		out.Move = f.Move

@@ -26,7 +26,7 @@ const serverStopTimeout = time.Minute
 
 // guardSetting returns the message that tells this host whether a guest or an NFS file server is released from the
 // guardian. It returns nil if the host's agent is too old to release guests.
-func (a *assigner) guard(g model.Guard) *agentpb.Guard {
+func (a *assigner) guardSetting(g model.Guard) *agentpb.Guard {
 	if !lifecycle.SupportsGuardRelease(a.r, store.Hosts.Get(a.r, a.host)) {
 		return nil
 	}
@@ -53,7 +53,7 @@ func (s *Server) maintainGuards(ctx context.Context, ses *session) {
 		}
 
 		exit := lifecycle.Exit{Agent: ses.stopping.Load()}
-		if !lifecycle.GuardsAreDue(s.DB.Stale(), ses.host, exit) {
+		if !lifecycle.GuardsNeedUpdate(s.DB.Stale(), ses.host, exit) {
 			continue
 		}
 
@@ -77,7 +77,7 @@ func (s *Server) ReleaseAll(ctx context.Context) error {
 
 	exit := lifecycle.Exit{Server: serverStopTimeout}
 	for _, host := range hosts {
-		if !lifecycle.GuardsAreDue(s.DB.Stale(), host, exit) {
+		if !lifecycle.GuardsNeedUpdate(s.DB.Stale(), host, exit) {
 			continue
 		}
 
@@ -108,7 +108,7 @@ func (s *Server) ReleaseAll(ctx context.Context) error {
 // hostsWithMarkedGuests returns the hosts in a list whose guardians would still end a guest or a file server.
 func hostsWithMarkedGuests(v store.View, hosts []string) (out []*model.Host) {
 	for _, id := range hosts {
-		if h := store.Hosts.Get(v, id); h != nil && lifecycle.GuardedOn(v, h).Marked > 0 {
+		if h := store.Hosts.Get(v, id); h != nil && lifecycle.GuardCountsOf(v, h).Marked > 0 {
 			out = append(out, h)
 		}
 	}
@@ -122,7 +122,7 @@ func restoreCount(v store.View) int64 { return v.Version().Epoch / store.Generat
 // updateRestoreCount stores the current restoreCount in the row of a registering host. A restored database does not
 // know which guests were released after the backup. If the count has changed, the host's guests therefore count as
 // unguarded until the host reports on them again.
-func noteRestores(tx *store.Tx, h *model.Host) error {
+func updateRestoreCount(tx *store.Tx, h *model.Host) error {
 	if !tx.Knows(schema.GuardRelease) || h.Restores == restoreCount(tx.View) {
 		return nil
 	}

@@ -46,7 +46,7 @@ const (
 )
 
 // interfaceFormOf returns the form that an agent asks for in its first message.
-func formOf(h *agentpb.Hello) interfaceForm {
+func interfaceFormOf(h *agentpb.Hello) interfaceForm {
 	switch {
 	case h.Flat && h.Alone:
 		return formNone
@@ -323,7 +323,7 @@ func (s *assignmentCache) allItems(h *hostAssignments) (map[string]*agentpb.Item
 
 	for x := range h.subscriptions {
 		for key, p := range x.items {
-			if p.visible(h.id) {
+			if p.visibleTo(h.id) {
 				out[key] = p.item
 			}
 		}

@@ -56,8 +56,8 @@ func (s *Server) takeInventory(stream agentpb.Control_SessionServer, hello *agen
 		listed[v.Id] = !v.Deleted && !v.Incoming && v.From == nil
 	}
 
-	regained := matchLostDisks(s.DB.Stale(), in, listed)
-	renamed := matchKeptDisks(s.DB.Stale(), host, in, listed)
+	regained := matchLostVolumes(s.DB.Stale(), in, listed)
+	renamed := matchKeptVolumes(s.DB.Stale(), host, in, listed)
 
 	for _, v := range in.Volumes {
 		// Label dates the file's content; old releases saved none, so their files are judged only on a rejoined host.
@@ -71,7 +71,7 @@ func (s *Server) takeInventory(stream agentpb.Control_SessionServer, hello *agen
 		if err := markRenamed(tx, renamed); err != nil {
 			return err
 		}
-		if err := regainKeptDisks(tx, host, regained); err != nil {
+		if err := regainKeptVolumes(tx, host, regained); err != nil {
 			return err
 		}
 		return lifecycle.MarkUnlistedMissing(tx, host, listed)

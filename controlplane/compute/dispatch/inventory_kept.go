@@ -22,7 +22,7 @@ import (
 // It returns the kept volumes whose files are already renamed, which a database restored from a backup may not know.
 // They must not be renamed again, because the original volume may have returned to the host, and its new file would be
 // taken for the old one.
-func matchKeptDisks(r store.Reader, host string, in *agentpb.Inventory, listed map[string]bool) (renamed []string) {
+func matchKeptVolumes(r store.Reader, host string, in *agentpb.Inventory, listed map[string]bool) (renamed []string) {
 	find := func(id string) *agentpb.Volume {
 		if n := slices.IndexFunc(in.Volumes, func(v *agentpb.Volume) bool { return v.Id == id }); n >= 0 {
 			return in.Volumes[n]
@@ -49,7 +49,7 @@ func matchKeptDisks(r store.Reader, host string, in *agentpb.Inventory, listed m
 
 // matchLostVolumes returns the kept volumes that were lost when their host was removed, and whose files a rejoining
 // host still has under the original IDs. It replaces each such ID in listed with the kept volume's ID.
-func matchLostDisks(r store.Reader, in *agentpb.Inventory, listed map[string]bool) (regained []string) {
+func matchLostVolumes(r store.Reader, in *agentpb.Inventory, listed map[string]bool) (regained []string) {
 	lost := map[string][]*model.Volume{} // by the original volume's ID
 	for v := range store.Volumes.List(r) {
 		if v.Renames != "" && v.Host == "" && v.State == model.VolumeError {
@@ -77,7 +77,7 @@ func matchLostDisks(r store.Reader, in *agentpb.Inventory, listed map[string]boo
 }
 
 // regainKeptVolumes marks the lost kept volumes in ids as available on a host, which then renames their files.
-func regainKeptDisks(tx *store.Tx, host string, ids []string) error {
+func regainKeptVolumes(tx *store.Tx, host string, ids []string) error {
 	for _, id := range ids {
 		kept := store.Volumes.Get(tx, id)
 		if kept == nil || kept.State != model.VolumeError {

@@ -28,7 +28,7 @@ func TestARestoredStateRenamesAKeptDiskOnlyOnce(t *testing.T) {
 		"it has returned, and the old one is gone": {has: []*agentpb.Volume{returned}, renamed: true},
 	} {
 		listed := map[string]bool{"vol": true}
-		renamed := matchKeptDisks(db.Stale(), "h1", &agentpb.Inventory{Volumes: c.has}, listed)
+		renamed := matchKeptVolumes(db.Stale(), "h1", &agentpb.Inventory{Volumes: c.has}, listed)
 		if (len(renamed) == 1) != c.renamed || listed["vol"] == c.hidesIt {
 			t.Errorf("%s: %v are renamed, and %v are listed", name, renamed, listed)
 		}

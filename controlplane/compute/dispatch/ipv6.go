@@ -36,7 +36,7 @@ func ipv6Block(s *model.Subnet) string {
 // guestIPv4Range returns the range that contains the private IPv4 addresses of a subnet's interfaces. Even in an
 // IPv6-only subnet, each interface has a link-local IPv4 address, with which it reaches the metadata, DNS and time
 // services.
-func guestBlock(s *model.Subnet) netip.Prefix {
+func guestIPv4Range(s *model.Subnet) netip.Prefix {
 	if s.IPv6Only() {
 		return model.LinkLocalGuests
 	}

@@ -68,7 +68,7 @@ func (a *assigner) interfaceMeta(e *model.Interface) *agentpb.InterfaceMeta {
 	}
 
 	if s := store.Subnets.Get(a.r, e.Subnet); s != nil {
-		meta.SubnetCidr, meta.SubnetIpv6Cidr = guestBlock(s).String(), ipv6Block(s)
+		meta.SubnetCidr, meta.SubnetIpv6Cidr = guestIPv4Range(s).String(), ipv6Block(s)
 	}
 	if v := store.VPCs.Get(a.r, e.VPC); v != nil {
 		for _, c := range v.CIDRs() {

@@ -70,8 +70,8 @@ func (a *assigner) addNetworkNode(id string) (exists bool) {
 	// Only a NAT gateway may send and receive packets for addresses other than its own.
 	i.SourceDestCheck = endpoint
 	a.put("nat/"+n.ID, &agentpb.Item{Value: &agentpb.Item_Nat{Nat: &agentpb.NATGateway{
-		Id: g.ID, Interface: i, Deleted: deleted, Endpoint: endpoint, Balancer: a.balancer(g, n.Zone), VpcEndpoint: g.Endpoint,
-		ClientVpn: a.clientVPN(g, n), FileSystem: g.FileSystem,
+		Id: g.ID, Interface: i, Deleted: deleted, Endpoint: endpoint, Balancer: a.balancerConfig(g, n.Zone), VpcEndpoint: g.Endpoint,
+		ClientVpn: a.clientVPNConfig(g, n), FileSystem: g.FileSystem,
 	}}})
 
 	node := a.items["nat/"+n.ID].GetNat()

@@ -21,7 +21,7 @@ const maxStatusesPerUpdate = 32
 // writeReport writes a host's report to the database. Several statuses share one transaction, so that a host with many
 // guests does not wait for a disk write for each status. If that transaction fails, each status is retried in its own,
 // so that a refused status does not block the others.
-func (s *Server) report(ctx context.Context, ses *session, r *agentpb.Report) error {
+func (s *Server) writeReport(ctx context.Context, ses *session, r *agentpb.Report) error {
 	meta := store.Meta{Action: "Report", Actor: ses.host}
 	for some := range slices.Chunk(s.reportWrites(ses, r), maxStatusesPerUpdate) {
 		together := func(tx *store.Tx) error {
@@ -89,7 +89,7 @@ func (s *Server) reportWrites(ses *session, r *agentpb.Report) (out []func(*stor
 			out = append(out, func(tx *store.Tx) error { return lifecycle.ReportVPN(tx, host, n.Id, n.Failure) })
 			continue
 		}
-		out = append(out, func(tx *store.Tx) error { return balancing.ReportNode(tx, host, nodeReport(n)) })
+		out = append(out, func(tx *store.Tx) error { return balancing.ReportNode(tx, host, fromNodeStatus(n)) })
 	}
 
 	for _, t := range r.Templates {

@@ -24,7 +24,7 @@ func TestAReportIsOneUpdate(t *testing.T) {
 			r.Boots = append(r.Boots, &agentpb.BootStatus{InstanceId: "i-0000000000000dead", Epoch: 1})
 		}
 		before := db.Stale().Version().Rev
-		require.NoError(t, s.report(t.Context(), newSession(hostA, nil), r))
+		require.NoError(t, s.writeReport(t.Context(), newSession(hostA, nil), r))
 		v := db.Stale()
 		if b, vol := store.Boots.Get(v, model.BootID(instance, 1)), store.Volumes.Get(v, "vol-1"); b.Phase != model.PhaseRunning-1 || vol.State == model.VolumeCreating {
 			t.Errorf("with a refused status %t: the boot is in phase %v, the volume %s", refused, b.Phase, vol.State)

@@ -16,7 +16,7 @@ const maxMessageBytes = 64 << 20
 // NewGRPCServer creates the gRPC server for agents. It sends keepalive pings to silent agents, and allows agents to
 // ping frequently. By default, gRPC treats more than one ping in five minutes as abuse, and would end the sessions of
 // idle hosts.
-func (s *Server) NewServer(opts ...grpc.ServerOption) *grpc.Server {
+func (s *Server) NewGRPCServer(opts ...grpc.ServerOption) *grpc.Server {
 	g := grpc.NewServer(append([]grpc.ServerOption{
 		grpc.MaxRecvMsgSize(maxMessageBytes), grpc.MaxSendMsgSize(maxMessageBytes),
 		grpc.StaticStreamWindowSize(agentpb.StreamWindow), grpc.StaticConnWindowSize(agentpb.ConnectionWindow),

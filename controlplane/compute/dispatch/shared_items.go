@@ -76,7 +76,7 @@ func (x *sharedItem) recompute(s *assignmentCache) {
 	s.trackReads(x, "", func(a *assigner) { core, needs, in = a.buildShared(x.name) })
 
 	if !proto.Equal(x.base, core) {
-		x.base, x.flat = core, flatten(core)
+		x.base, x.flat = core, withFlatFlag(core)
 		x.markChanged()
 	}
 
@@ -138,7 +138,7 @@ func (x *sharedItem) markInterfacesChanged() {
 
 // withFlatFlag returns a copy of a VPC's or security group's item with Flat set, which tells the host that the
 // interfaces arrive as separate items. It returns other items unchanged.
-func flatten(core *agentpb.Item) *agentpb.Item {
+func withFlatFlag(core *agentpb.Item) *agentpb.Item {
 	if core.GetVpc() == nil && core.GetGroup() == nil {
 		return core
 	}
@@ -188,7 +188,7 @@ func (x *sharedItem) mergeInterfaces(s *assignmentCache) *agentpb.Item {
 	}
 
 	for i, id := range x.vpcIDs {
-		for n := range s.vpcs[id].sorted() {
+		for n := range s.vpcs[id].sortedCells() {
 			for _, name := range n.names {
 				switch {
 				// The first VPC is the item's own. The others are peered with it.

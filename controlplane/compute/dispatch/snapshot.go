@@ -27,7 +27,7 @@ func (a *assigner) addSnapshot(id string) (exists bool) {
 		return true
 	}
 
-	out := &agentpb.Snapshot{Id: id, VolumeId: s.Volume, Parent: s.Parent, Source: s.Source, Key: plainKey(s), Rebooted: s.Rebooted, Begun: s.Begun, Moment: s.Moment}
+	out := &agentpb.Snapshot{Id: id, VolumeId: s.Volume, Parent: s.Parent, Source: s.Source, Key: keyUnlessKMS(s), Rebooted: s.Rebooted, Begun: s.Begun, Moment: s.Moment}
 	out.ReportVariables, out.Replica = a.needsUEFIVariables(s), s.Replica != ""
 	out.Resumable, out.Reuses, out.BandwidthKib = s.Transfer.Resumable, s.Transfer.Reuses, int64(s.Transfer.BandwidthKiB)
 
@@ -63,7 +63,7 @@ func (a *assigner) addSnapshot(id string) (exists bool) {
 // must keep the file, and convert it into the snapshot s, which serves as the volume's replica.
 func (a *assigner) addHeldDisk(s *model.Snapshot) {
 	out := &agentpb.HeldDisk{
-		Snapshot:   &agentpb.Snapshot{Id: s.ID, VolumeId: s.Volume, Parent: s.Parent, Key: plainKey(s), Replica: true},
+		Snapshot:   &agentpb.Snapshot{Id: s.ID, VolumeId: s.Volume, Parent: s.Parent, Key: keyUnlessKMS(s), Replica: true},
 		Repository: s.Repository,
 		File:       &agentpb.Volume{Id: s.Held.File, ImageDigest: s.Held.ImageDigest, SizeGib: int32(s.SizeGiB), Encrypted: s.KMSKey != ""},
 	}
@@ -80,7 +80,7 @@ func (a *assigner) addExport(id string) (exists bool) {
 	out := &agentpb.Export{Id: id, Snapshot: t.SnapshotID, Digest: t.Digest, Format: strings.ToLower(t.Format), Place: t.Place, Object: t.Object}
 	out.ToServer = t.Grant.Is()
 	if s := store.Snapshots.Get(a.r, t.SnapshotID); s != nil {
-		out.Key = plainKey(s)
+		out.Key = keyUnlessKMS(s)
 	}
 	a.put("export/"+id, &agentpb.Item{Value: &agentpb.Item_Export{Export: out}})
 	return true
@@ -104,7 +104,7 @@ func (a *assigner) addSnapshotLine(id string) (exists bool) {
 				out.Heirs = append(out.Heirs, s.ID)
 			}
 		case s.State == model.SnapshotDeleted && s.Host == a.host:
-			out.Deleted, out.Key = append(out.Deleted, s.ID), plainKey(s)
+			out.Deleted, out.Key = append(out.Deleted, s.ID), keyUnlessKMS(s)
 			out.Repository = replicaRepository(s)
 		}
 		exists = exists || (s.State == model.SnapshotDeleted && s.Host == a.host)

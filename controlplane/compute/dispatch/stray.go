@@ -52,7 +52,7 @@ func (s *Server) reportStrays(ctx context.Context, ses *session, kept *agentpb.K
 		}
 
 		there[row.ID] = true
-		if err := s.DB.Update(ctx, meta, func(tx *store.Tx) error { return lifecycle.KeepStray(tx, row) }); err != nil {
+		if err := s.DB.Update(ctx, meta, func(tx *store.Tx) error { return lifecycle.RecordStray(tx, row) }); err != nil {
 			return err
 		}
 	}

@@ -32,7 +32,7 @@ type locatedItem struct {
 }
 
 // visibleTo reports whether a host receives the item.
-func (p locatedItem) visible(host string) bool { return p.item != nil && p.host != host }
+func (p locatedItem) visibleTo(host string) bool { return p.item != nil && p.host != host }
 
 // itemChange is an entry in a stream's log.
 type itemChange struct {
@@ -60,7 +60,7 @@ func (x *itemStream) set(key string, is locatedItem) {
 	}
 	x.log = append(x.log, itemChange{key, was, is})
 	for h := range x.positions {
-		if was.visible(h.id) || is.visible(h.id) {
+		if was.visibleTo(h.id) || is.visibleTo(h.id) {
 			h.notifyLater()
 		}
 	}
@@ -110,12 +110,12 @@ func (x *itemStream) sentKeys(h *hostAssignments) iter.Seq[string] {
 		}
 
 		for key, p := range x.items {
-			if _, ok := then[key]; !ok && p.visible(h.id) && !yield(key) {
+			if _, ok := then[key]; !ok && p.visibleTo(h.id) && !yield(key) {
 				return
 			}
 		}
 		for key, p := range then {
-			if p.visible(h.id) && !yield(key) {
+			if p.visibleTo(h.id) && !yield(key) {
 				return
 			}
 		}
@@ -129,7 +129,7 @@ func (x *itemStream) addUnsent(h *hostAssignments, put map[string]*agentpb.Item,
 	x.positions[h] = x.logOffset + len(x.log)
 	if at == nothingSent {
 		for key, p := range x.items {
-			if p.visible(h.id) {
+			if p.visibleTo(h.id) {
 				put[key] = p.item
 			}
 		}
@@ -145,9 +145,9 @@ func (x *itemStream) addUnsent(h *hostAssignments, put map[string]*agentpb.Item,
 	}
 
 	for key, was := range then {
-		if is := x.items[key]; is.visible(h.id) {
+		if is := x.items[key]; is.visibleTo(h.id) {
 			put[key] = is.item
-		} else if was.visible(h.id) {
+		} else if was.visibleTo(h.id) {
 			del[key] = struct{}{}
 		}
 	}

@@ -42,7 +42,7 @@ func (a *assigner) addTemplates(h *model.Host) {
 			t.Guest.Hardware.Peripherals = toPeripherals((&model.Instance{Arch: image.Arch}).Peripherals())
 		}
 
-		a.setOrigin(&model.Volume{ImageDigest: image.Digest, SnapshotID: image.SnapshotID}, t.Root)
+		a.setSourceSnapshot(&model.Volume{ImageDigest: image.Digest, SnapshotID: image.SnapshotID}, t.Root)
 		a.put("template/"+f.ID, &agentpb.Item{Value: &agentpb.Item_Template{Template: t}})
 	}
 }

@@ -35,7 +35,7 @@ func (a *assigner) vpcItem(id string) *agentpb.Item {
 
 	for s := range store.SubnetsByVPC.All(a.r, id) {
 		subnet := &agentpb.Subnet{
-			Id: s.ID, Cidr: guestBlock(s).String(), Zone: s.Zone, Vni: int32(s.VNI), Acl: aclOf(s.ID),
+			Id: s.ID, Cidr: guestIPv4Range(s).String(), Zone: s.Zone, Vni: int32(s.VNI), Acl: aclOf(s.ID),
 			Ipv6Cidr: ipv6Block(s), Ipv6Routes: a.ipv6Routes(s, gateways),
 		}
 		if s.IPv6Only() {

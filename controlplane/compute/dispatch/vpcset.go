@@ -61,7 +61,7 @@ func (v *vpcInterfaces) remove(s *assignmentCache) {
 }
 
 // sortedCells yields the VPC's cached interfaces in the order of their IDs.
-func (v *vpcInterfaces) sorted() iter.Seq[*interfaceCell] {
+func (v *vpcInterfaces) sortedCells() iter.Seq[*interfaceCell] {
 	return func(yield func(*interfaceCell) bool) {
 		for _, id := range slices.Sorted(maps.Keys(v.nics)) {
 			if !yield(v.nics[id]) {

@@ -53,7 +53,7 @@ func PickPublicAddress(tx *store.Tx, pool netip.Prefix) (netip.Addr, error) {
 	usable := n - reservedAtPoolStart - reservedAtPoolEnd
 	start := rand.Uint32N(usable)
 	for k := range usable {
-		if a := addressAt(pool, reservedAtPoolStart+(start+k)%usable); publicFree(tx, a) {
+		if a := addressAt(pool, reservedAtPoolStart+(start+k)%usable); isPublicAddressFree(tx, a) {
 			return a, nil
 		}
 	}
@@ -66,12 +66,12 @@ func IsPublicAddressAssignable(tx *store.Tx, pool netip.Prefix, a netip.Addr) bo
 		return false
 	}
 	last := addressAt(pool, uint32(1)<<(32-pool.Bits())-reservedAtPoolEnd)
-	return !a.Less(addressAt(pool, reservedAtPoolStart)) && a.Less(last) && publicFree(tx, a)
+	return !a.Less(addressAt(pool, reservedAtPoolStart)) && a.Less(last) && isPublicAddressFree(tx, a)
 }
 
 // isPublicAddressFree reports whether a public address is unused: no interface, Elastic IP, Client VPN endpoint or
 // stray guest has it. A stray guest runs on a host although the cluster's database does not assign it there.
-func publicFree(tx *store.Tx, a netip.Addr) bool {
+func isPublicAddressFree(tx *store.Tx, a netip.Addr) bool {
 	return !store.ClientVPNEndpointsByPublic.Has(tx, a.String()) &&
 		store.StraysByPublic.First(tx, a.String()) == nil && store.InterfacesByPublic.First(tx, a.String()) == nil && store.ElasticIPsByPublic.First(tx, a.String()) == nil
 }

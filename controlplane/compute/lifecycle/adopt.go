@@ -167,13 +167,13 @@ func adoptInterface(tx *store.Tx, s *model.Stray, n *model.Interface) (notes []s
 	}
 	n.Groups = known
 
-	notes = append(notes, adoptIPv6(tx, subnet, n)...)
-	return append(notes, adoptPublic(tx, n)...), store.Interfaces.Put(tx, n)
+	notes = append(notes, dropUnavailableIPv6(tx, subnet, n)...)
+	return append(notes, adoptPublicAddresses(tx, n)...), store.Interfaces.Put(tx, n)
 }
 
 // adoptPublicAddresses removes from an interface the public addresses that it can no longer have, and returns a note
 // about each.
-func adoptPublic(tx *store.Tx, n *model.Interface) (notes []string) {
+func adoptPublicAddresses(tx *store.Tx, n *model.Interface) (notes []string) {
 	keep := func(private netip.Addr, public *netip.Addr) {
 		if !public.IsValid() {
 			return

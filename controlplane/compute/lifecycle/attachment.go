@@ -80,7 +80,7 @@ func reportAttachments(tx *store.Tx, instance string, reports []AttachmentReport
 			if i.AttachmentID != s.ID {
 				continue
 			}
-			if err := reportAttachment(tx, i, s.Gone); err != nil {
+			if err := reportInterfaceAttachment(tx, i, s.Gone); err != nil {
 				return err
 			}
 			break
@@ -101,8 +101,8 @@ func reportAttachments(tx *store.Tx, instance string, reports []AttachmentReport
 	return nil
 }
 
-// reportAttachment applies a host's report that an interface was plugged into the guest or, if gone is set, unplugged.
-func reportAttachment(tx *store.Tx, i *model.Interface, gone bool) error {
+// reportInterfaceAttachment applies a host's report that an interface was plugged into the guest or, if gone is set, unplugged.
+func reportInterfaceAttachment(tx *store.Tx, i *model.Interface, gone bool) error {
 	switch {
 	case gone && i.Leaving != model.LeaveNot:
 		return completeInterfaceDetach(tx, i.ID)
@@ -124,7 +124,7 @@ func finishPendingAttachments(tx *store.Tx, instance string, restarting bool) er
 		case i.Leaving != model.LeaveNot:
 			err = completeInterfaceDetach(tx, i.ID)
 		case i.Arriving && !restarting:
-			err = reportAttachment(tx, i, false)
+			err = reportInterfaceAttachment(tx, i, false)
 		}
 		if err != nil {
 			return err

@@ -84,7 +84,7 @@ func (s *storeHosts) Ordered(x scheduler.IndexQuery) (iter.Seq[scheduler.Host], 
 // toHost converts a host to the scheduler's representation, including its recent launch failures and its processor.
 func (s *storeHosts) toHost(h *model.Host, u *model.HostUsage) scheduler.Host {
 	out := toHost(h, u)
-	out.LaunchHealth = trustIn(s.r, h)
+	out.LaunchHealth = launchHealthOf(s.r, h)
 	if h.HasCPUModels() {
 		out.Processor = &h.Processor
 	}
@@ -130,14 +130,14 @@ func putUsage(tx *store.Tx, u model.HostUsage) error {
 	return store.HostUsage.Put(tx, &u)
 }
 
-// Indexed reports whether a host's entry in the scheduler's index is up to date.
-func Indexed(r store.Reader, policy scheduler.Policy, id string) bool {
+// IsIndexCurrent reports whether a host's entry in the scheduler's index is up to date.
+func IsIndexCurrent(r store.Reader, policy scheduler.Policy, id string) bool {
 	u := usage(r, id)
 	return u.Room == indexEntryOf(r, policy, &u)
 }
 
-// Index updates a host's entry in the scheduler's index from the host's row.
-func Index(tx *store.Tx, policy scheduler.Policy, id string) error {
+// UpdateIndex updates a host's entry in the scheduler's index from the host's row.
+func UpdateIndex(tx *store.Tx, policy scheduler.Policy, id string) error {
 	u := usage(tx, id)
 	room := indexEntryOf(tx, policy, &u)
 	switch {

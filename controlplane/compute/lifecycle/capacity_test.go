@@ -26,7 +26,7 @@ func fleet(t fataler, n int, policy scheduler.Policy) *store.Memory {
 			if err := store.Hosts.Put(tx, h); err != nil {
 				return err
 			}
-			if err := Index(tx, policy, h.ID); err != nil {
+			if err := UpdateIndex(tx, policy, h.ID); err != nil {
 				return err
 			}
 		}
@@ -60,7 +60,7 @@ func TestIndexIsWhatHostsAre(t *testing.T) {
 					if err := store.Hosts.Put(tx, &h); err != nil {
 						return err
 					}
-					return Index(tx, policy, id)
+					return UpdateIndex(tx, policy, id)
 				})
 			case 1: // the end of a boot
 				update(func(tx *store.Tx) error {

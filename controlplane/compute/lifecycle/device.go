@@ -205,8 +205,8 @@ func confirmsEnd(st BootReport, h model.DeviceHolder) bool {
 	return st.Phase == model.PhaseRunning || st.Phase == model.PhaseReleased
 }
 
-// freeDevices frees the devices whose guests are gone according to a host's report. Nothing else frees a device.
-func freeDevices(tx *store.Tx, host string, st BootReport) error {
+// releaseDevices frees the devices whose guests are gone according to a host's report. Nothing else frees a device.
+func releaseDevices(tx *store.Tx, host string, st BootReport) error {
 	freed := false
 	for d := range DevicesOf(tx, host) {
 		if !confirmsEnd(st, d.Holder) {

@@ -140,7 +140,7 @@ func TestDeviceOfAStray(t *testing.T) {
 		Owned: model.Owned{Account: "2", Region: "r"}, Devices: []string{"g"},
 	}
 	w.launch("i", withGPU) // the backup's state, in which this guest has not ended yet
-	w.update(func(tx *store.Tx) error { return KeepStray(tx, s) })
+	w.update(func(tx *store.Tx) error { return RecordStray(tx, s) })
 	w.reported("i", 1, model.PhaseReleased, model.EndHost)
 	w.wantState("i", "stopped")
 	w.wantFree("host-1", "2", 0, "while a stray has it")
@@ -149,7 +149,7 @@ func TestDeviceOfAStray(t *testing.T) {
 	w.wantFree("host-1", "1", 0, "after another account's stray had it")
 
 	w.update(func(tx *store.Tx) error {
-		if err := firstError(RemoveDevice(tx, w.gpu("host-1")), KeepStray(tx, s), store.Accounts.Put(tx, &model.Account{ID: "2"})); err != nil {
+		if err := firstError(RemoveDevice(tx, w.gpu("host-1")), RecordStray(tx, s), store.Accounts.Put(tx, &model.Account{ID: "2"})); err != nil {
 			return err
 		}
 		_, err := Adopt(tx, s, &Adoption{
@@ -252,7 +252,7 @@ func TestDevicesAreFoundByIndex(t *testing.T) {
 		w, policy := newWorld(t), scheduler.Policy{Strategy: strategy}
 		for n := range 3 * maxHostsToScan {
 			h := &model.Host{ID: fmt.Sprint("h", n), Region: "r", Zone: "ra", Arch: "x86_64", VCPUs: 8, MemoryMiB: 8192, Up: true}
-			w.update(func(tx *store.Tx) error { return firstError(store.Hosts.Put(tx, h), Index(tx, policy, h.ID)) })
+			w.update(func(tx *store.Tx) error { return firstError(store.Hosts.Put(tx, h), UpdateIndex(tx, policy, h.ID)) })
 		}
 		for host, usedBy := range map[string]string{"h7": "", "h70": "1", "h170": "2", "h171": ""} {
 			w.hasGPU(host)

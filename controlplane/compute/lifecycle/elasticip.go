@@ -27,7 +27,7 @@ func AssociateAddress(tx *store.Tx, elastic, eni string, private netip.Addr) (st
 
 	e := *store.ElasticIPs.Get(tx, elastic)
 	e.Association, e.Interface, e.PrivateIP = ids.New(ids.AddressAssoc), eni, private
-	if err := setPublic(tx, eni, private, e.PublicIP); err != nil {
+	if err := setPublicAddress(tx, eni, private, e.PublicIP); err != nil {
 		return "", err
 	}
 	return e.Association, store.ElasticIPs.Put(tx, &e)
@@ -40,7 +40,7 @@ func DisassociateAddress(tx *store.Tx, elastic string) error {
 		return nil
 	}
 	if store.Interfaces.Get(tx, old.Interface) != nil {
-		if err := setPublic(tx, old.Interface, old.PrivateIP, netip.Addr{}); err != nil {
+		if err := setPublicAddress(tx, old.Interface, old.PrivateIP, netip.Addr{}); err != nil {
 			return err
 		}
 	}
@@ -68,8 +68,8 @@ func ClearElasticIPAssociations(tx *store.Tx, eni string, only []netip.Addr) err
 	return nil
 }
 
-// setPublic sets the public address that is mapped to a private address of an interface.
-func setPublic(tx *store.Tx, eni string, private, public netip.Addr) error {
+// setPublicAddress sets the public address that is mapped to a private address of an interface.
+func setPublicAddress(tx *store.Tx, eni string, private, public netip.Addr) error {
 	old := store.Interfaces.Get(tx, eni)
 	if old == nil {
 		return fmt.Errorf("interface %s does not exist", eni)

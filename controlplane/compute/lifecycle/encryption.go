@@ -10,7 +10,7 @@ import (
 
 // UnreadyNoTunnelKey is the message that explains why a host accepts no guests while it lacks the current key for the
 // encrypted tunnels between hosts. Without the key, its guests could not reach those on other hosts.
-const CannotEncrypt = "tunnels between hosts are encrypted, and this host has no key; see `mica encryption status`"
+const UnreadyNoTunnelKey = "tunnels between hosts are encrypted, and this host has no key; see `mica encryption status`"
 
 // HasTunnelKey reports whether a host has reported a tunnel key of the given generation. Each key rotation starts a new
 // generation.
@@ -28,6 +28,6 @@ func reportEncryption(tx *store.Tx, h *model.Host, e model.HostEncryption) {
 	e.Problem = clip(e.Problem)
 	h.Encryption = e
 	if s.Send != 0 && h.Underlay.IsValid() && !HasTunnelKey(e, s.Send) {
-		h.Unready = cmp.Or(h.Unready, CannotEncrypt)
+		h.Unready = cmp.Or(h.Unready, UnreadyNoTunnelKey)
 	}
 }

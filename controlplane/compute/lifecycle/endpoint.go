@@ -19,7 +19,7 @@ func EndpointNodes(r store.Reader, endpoint string) []*model.NetworkNode {
 // accepts any host in the region, because a small cloud has fewer hosts than zones. A node never leaves a working host.
 func endpointHost(r store.Reader, n *model.NetworkNode) string {
 	if n.ServiceBalancer != "" {
-		return serviceHost(r, n)
+		return serviceNodeHost(r, n)
 	}
 
 	suitable := func(h *model.Host) bool {

@@ -20,8 +20,8 @@ const (
 // drainRequester is the requester recorded for migrations that a drain starts.
 const drainRequester = "drain"
 
-// Evacuated is the result of one call to Evacuate.
-type Evacuated struct {
+// EvacuationResult is the result of one call to Evacuate.
+type EvacuationResult struct {
 	Moving []string // instances whose migration was started
 	// Instances that must wait for other migrations, for a start or disk change to finish, or for a host to return.
 	Waiting []string
@@ -31,7 +31,7 @@ type Evacuated struct {
 
 // Evacuate closes a host to new guests (cordons it), and migrates its instances to other hosts, a few at a time. An
 // instance that cannot migrate is stopped. Call Evacuate repeatedly for as long as NeedsEvacuation is true.
-func Evacuate(tx *store.Tx, id string, policy scheduler.Policy) (out Evacuated, err error) {
+func Evacuate(tx *store.Tx, id string, policy scheduler.Policy) (out EvacuationResult, err error) {
 	h := store.Hosts.Get(tx, id)
 	if h == nil {
 		return out, nil
@@ -131,7 +131,7 @@ func startDrainMigration(tx *store.Tx, i *model.Instance, current *model.Boot, p
 		_, err = migrate(tx, current, "", drainRequester, policy)
 	}
 	if refused, ok := errors.AsType[*apierr.Error](err); ok {
-		return strings.TrimSuffix(refused.Message, stopInstead), refused.Code == "IncorrectInstanceState" && hostOf(tx, i).Up, nil
+		return strings.TrimSuffix(refused.Message, stopInsteadAdvice), refused.Code == "IncorrectInstanceState" && hostOf(tx, i).Up, nil
 	}
 	return "", false, err
 }

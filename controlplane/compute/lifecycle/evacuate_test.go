@@ -10,7 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-func (w *world) evacuate(host string) (out Evacuated) {
+func (w *world) evacuate(host string) (out EvacuationResult) {
 	w.update(func(tx *store.Tx) (err error) {
 		out, err = Evacuate(tx, host, scheduler.Policy{})
 		return err

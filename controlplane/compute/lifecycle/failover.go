@@ -32,8 +32,8 @@ type FailoverRequest struct {
 
 // FailoverResult lists every instance and file system that a failover has considered.
 type FailoverResult struct {
-	// Returned lists the resources that were failed over. An instance comes before its volumes.
-	Returned []copies.Item
+	// FailedOver lists the resources that were failed over. An instance comes before its volumes.
+	FailedOver []copies.Item
 	// Left lists the resources that stay on the failed host, each with the reason. If a resource has a copy, so that an
 	// explicit request could fail it over, its Saved field is the time of that copy.
 	Left []copies.Item
@@ -49,8 +49,8 @@ type failover struct {
 
 // The reasons why a failover skips an instance or a file system that has a copy.
 const (
-	notReplicated = "it is not replicated"
-	isHibernated  = "it is hibernated, and would lose its saved memory"
+	reasonNotReplicated = "it is not replicated"
+	reasonHibernated    = "it is hibernated, and would lose its saved memory"
 )
 
 // FailOverHost restores the instances and file systems of a host that is down from their newest copies, and starts the
@@ -143,18 +143,18 @@ func (o *failover) failOverInstance(i *model.Instance) error {
 		o.leaveOnHost(item, nil, why)
 		return nil
 	case !o.explicitlyRequested(i.ID) && ReplicaInterval(o.tx, i) == 0:
-		o.leaveOnHost(item, c, notReplicated)
+		o.leaveOnHost(item, c, reasonNotReplicated)
 		return nil
 	case !o.explicitlyRequested(i.ID) && i.Memory != "":
-		o.leaveOnHost(item, c, isHibernated)
+		o.leaveOnHost(item, c, reasonHibernated)
 		return nil
 	case b != nil && b.Phase < model.PhaseEnded && !o.HasStopped(b.Guarded):
 		return apierr.New("IncorrectState", "the guest of %s may still run on %s, and would then run twice; "+
 			"turn that machine off, and repeat the command with --host-is-off", i.ID, o.host.Name)
 	}
 
-	items, err := failOver(o.tx, i, c, o.Policy)
-	o.Returned = append(o.Returned, items...)
+	items, err := restoreInstanceFromCopy(o.tx, i, c, o.Policy)
+	o.FailedOver = append(o.FailedOver, items...)
 	return err
 }
 

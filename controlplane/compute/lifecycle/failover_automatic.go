@@ -38,7 +38,7 @@ func isFreshEnough(r store.Reader, id string, c *copies.Copy) bool {
 // failOverAutomatically restores an instance from a recent copy of its disks and starts it elsewhere, once its host has
 // been down for FailoverDelay. The caller must know that the old guest has ended. If no other host can start the
 // instance, the change is undone, because the failed host may still return with newer data.
-func failOverLost(tx *store.Tx, i *model.Instance, was *model.Host, policy scheduler.Policy) error {
+func failOverAutomatically(tx *store.Tx, i *model.Instance, was *model.Host, policy scheduler.Policy) error {
 	if tx.Now().Sub(was.UpChanged) < FailoverDelay || !Recoverable(tx, i, Boot(tx, i)) {
 		return nil
 	}
@@ -48,7 +48,7 @@ func failOverLost(tx *store.Tx, i *model.Instance, was *model.Host, policy sched
 	}
 
 	before := tx.Savepoint()
-	items, err := failOver(tx, i, c, policy)
+	items, err := restoreInstanceFromCopy(tx, i, c, policy)
 	if err != nil || items[0].StartsOn != "" {
 		return err
 	}

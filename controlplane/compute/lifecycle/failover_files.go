@@ -14,17 +14,17 @@ import (
 func FileSystemRecovers(r store.Reader, f *model.FileSystem) bool {
 	x := ReplicatedOf(r, f.ID)
 	switch {
-	case x.Home == nil || !GuardsFiles(r, f, x.Home):
+	case x.Home == nil || !NeedsFileGuard(r, f, x.Home):
 		return false
 	case x.Home.Storage != "":
 		return fileDestination(r, x.Volumes[0], func(h *model.Host) bool { return h.Storage == x.Home.Storage }) != ""
 	}
-	return f.Server.Host == x.Home.ID && f.Server.Guarded && isFreshEnough(r, f.ID, filesCopy(r, f))
+	return f.Server.Host == x.Home.ID && f.Server.Guarded && isFreshEnough(r, f.ID, newestFileSystemCopy(r, f))
 }
 
 // newestFileSystemCopy returns the newest snapshot of a file system that another host could restore and serve now, or
 // nil.
-func filesCopy(r store.Reader, f *model.FileSystem) *copies.Copy {
+func newestFileSystemCopy(r store.Reader, f *model.FileSystem) *copies.Copy {
 	v := store.Volumes.Get(r, f.Volume)
 	if v.From != "" || whyCannotKeepDisk(r, v) != "" {
 		return nil
@@ -42,27 +42,27 @@ func filesCopy(r store.Reader, f *model.FileSystem) *copies.Copy {
 // failOverFileSystem fails a file system over, or records why the file system stays on the host.
 func (o *failover) failOverFileSystem(f *model.FileSystem) error {
 	item := copies.ItemOf(store.Volumes.Get(o.tx, f.Volume))
-	c := filesCopy(o.tx, f)
+	c := newestFileSystemCopy(o.tx, f)
 	switch {
 	case c == nil:
 		o.leaveOnHost(item, nil, "it has no copy that another host can serve now")
 		return nil
 	case !o.explicitlyRequested(item.ID) && FileReplicaInterval(o.tx, f) == 0:
-		o.leaveOnHost(item, c, notReplicated)
+		o.leaveOnHost(item, c, reasonNotReplicated)
 		return nil
 	case !o.HasStopped(f.Server.Host == o.host.ID && f.Server.Guarded):
 		return apierr.New("IncorrectState", "%s may still serve the file system %s; "+
 			"turn that machine off, and repeat the command with --host-is-off", o.host.Name, f.ID)
 	}
 
-	item, err := failOverFiles(o.tx, f, c)
-	o.Returned = append(o.Returned, item)
+	item, err := restoreFileSystemFromCopy(o.tx, f, c)
+	o.FailedOver = append(o.FailedOver, item)
 	return err
 }
 
-// failOverFiles restores a file system from a copy. The disk on the failed host has newer writes, so it is kept as a
+// restoreFileSystemFromCopy restores a file system from a copy. The disk on the failed host has newer writes, so it is kept as a
 // separate file system.
-func failOverFiles(tx *store.Tx, f *model.FileSystem, c *copies.Copy) (copies.Item, error) {
+func restoreFileSystemFromCopy(tx *store.Tx, f *model.FileSystem, c *copies.Copy) (copies.Item, error) {
 	v := store.Volumes.Get(tx, f.Volume)
 	s := c.Of(v)
 	item := copies.ItemOf(v)

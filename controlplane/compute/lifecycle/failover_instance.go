@@ -14,7 +14,7 @@ import (
 )
 
 // noteMemoryLost is the warning in a failover's report for a hibernated instance, of which only the disks are restored.
-const losesMemory = "it loses the memory that it saved when it hibernated"
+const noteMemoryLost = "it loses the memory that it saved when it hibernated"
 
 // instanceCopy returns the newest copy of an instance's disks from which the instance could start on another host. If
 // there is no such copy, it returns the reason.
@@ -53,7 +53,7 @@ func whyCannotKeepDisk(r store.Reader, v *model.Volume) string {
 	// To keep the disk, the host renames its file. A file that is still being filled from a snapshot finds that
 	// snapshot by the volume's ID. An older host agent does not update that link in a rename, so the rest of the data
 	// would never arrive.
-	if v.Loading && (v.Restore != "" || !copies.Written(r, v) || !usesBases(store.Hosts.Get(r, v.Host))) {
+	if v.Loading && (v.Restore != "" || !copies.Written(r, v) || !supportsMigrationBases(store.Hosts.Get(r, v.Host))) {
 		return "its volume " + v.ID + " is still loading from a snapshot"
 	}
 	if v.Renames != "" || awaitsRename(r, v) {
@@ -83,7 +83,7 @@ func VolumeAwaitingRename(r store.Reader, host, volume string) *model.Volume {
 // restoreInstanceFromCopy marks an instance's guest as ended, replaces its disks with the snapshots in c, and starts
 // the instance if it should be running. The result, for the failover's report, has one entry for the instance and then
 // one for each restored volume.
-func failOver(tx *store.Tx, i *model.Instance, c *copies.Copy, policy scheduler.Policy) ([]copies.Item, error) {
+func restoreInstanceFromCopy(tx *store.Tx, i *model.Instance, c *copies.Copy, policy scheduler.Policy) ([]copies.Item, error) {
 	host := RootVolumeHost(tx, i).ID
 	item := copies.InstanceItem(i)
 	item.Saved = c.Points[0].Snapshot.Created
@@ -91,7 +91,7 @@ func failOver(tx *store.Tx, i *model.Instance, c *copies.Copy, policy scheduler.
 
 	var notes []string
 	if i.Memory != "" {
-		notes = append(notes, losesMemory)
+		notes = append(notes, noteMemoryLost)
 		next := *i
 		dropMemory(&next, "The saved memory stayed on the host that failed")
 		if err := store.Instances.Put(tx, &next); err != nil {
@@ -141,7 +141,7 @@ func endWorkOn(tx *store.Tx, i *model.Instance, host string) error {
 		return err
 	}
 	if task := ReplacingRoot(tx, i.ID); task != nil {
-		if err := rootEndedByFailover(tx, i, task); err != nil {
+		if err := interruptRootTask(tx, i, task); err != nil {
 			return err
 		}
 	}
@@ -151,7 +151,7 @@ func endWorkOn(tx *store.Tx, i *model.Instance, host string) error {
 // interruptRootTask ends a root volume replacement that a failover has interrupted. The instance keeps the root volume
 // that it has now. If that is already the new volume, the old one is kept even if the user asked to delete it, because
 // the new one has never been booted.
-func rootEndedByFailover(tx *store.Tx, i *model.Instance, task *model.RootTask) error {
+func interruptRootTask(tx *store.Tx, i *model.Instance, task *model.RootTask) error {
 	if i.RootVolume != task.New {
 		return endRootTask(tx, task, model.RootTaskFailed)
 	}
@@ -216,7 +216,7 @@ func failPendingSnapshots(tx *store.Tx, v *model.Volume) (failed []string, err e
 
 // KeptDiskName returns the Name tag for a volume that preserves the earlier content of the attached volume v. It
 // consists of the instance's name, the device name and when, a phrase such as "before the failover".
-func KeptName(r store.Reader, v *model.Volume, when string) string {
+func KeptDiskName(r store.Reader, v *model.Volume, when string) string {
 	owner := v.Instance
 	if i := store.Instances.Get(r, v.Instance); i != nil {
 		owner = cmp.Or(i.Tags["Name"], i.ID)
@@ -232,7 +232,7 @@ func keptDisk(tx *store.Tx, v *model.Volume) *model.Volume {
 		ID: ids.New(ids.Volume), Owned: v.Owned, Zone: v.Zone, Host: v.Host, Pool: v.Pool, State: model.VolumeAvailable, Made: true,
 		SizeGiB: v.SizeGiB, Type: v.Type, IOPS: v.IOPS, ThroughputMiB: v.ThroughputMiB, ImageDigest: v.ImageDigest,
 		KMSKey: v.KMSKey, DataKey: v.DataKey, Created: tx.Now(), Detached: tx.Now(), Renames: v.ID,
-		Tags: model.Tags{"Name": KeptName(tx, v, "before the failover"), model.TagKeptFrom: v.ID},
+		Tags: model.Tags{"Name": KeptDiskName(tx, v, "before the failover"), model.TagKeptFrom: v.ID},
 	}
 
 	if InheritedTPM(tx, v) != nil {

@@ -57,7 +57,7 @@ func (o *failover) recoverSharedFileSystem(f *model.FileSystem) error {
 	}
 
 	item.Saved = o.tx.Now()
-	o.Returned = append(o.Returned, item)
+	o.FailedOver = append(o.FailedOver, item)
 	return step(o.tx)
 }
 
@@ -91,7 +91,7 @@ func (o *failover) recoverSharedInstance(i *model.Instance) error {
 	}
 
 	item.Saved = o.tx.Now()
-	o.Returned = append(o.Returned, item)
+	o.FailedOver = append(o.FailedOver, item)
 	_, err := Settle(o.tx, i.ID)
 	return err
 }

@@ -17,7 +17,7 @@ func CreateFileSystem(tx *store.Tx, f *model.FileSystem, v model.Volume, policy 
 	f.ID, f.Volume, f.Created = ids.New(ids.FileSystem), ids.New(ids.Volume), tx.Now()
 	v.ID, v.FileSystem, v.Owned, v.Tags, v.Type = f.Volume, f.ID, f.Owned, f.Tags, model.VolumeTypeEFS
 
-	h, err := firstFileHost(tx, &v, policy)
+	h, err := chooseFileSystemHost(tx, &v, policy)
 	if err != nil {
 		return err
 	}
@@ -34,7 +34,7 @@ func canServeFileSystem(h *model.Host, v *model.Volume) bool {
 
 // chooseFileSystemHost chooses the host for a new file system's empty volume: the suitable host with the most free
 // space.
-func firstFileHost(r store.Reader, v *model.Volume, policy scheduler.Policy) (best *model.Host, err error) {
+func chooseFileSystemHost(r store.Reader, v *model.Volume, policy scheduler.Policy) (best *model.Host, err error) {
 	installed := false
 	for h := range store.Hosts.List(r) {
 		if h.Region != v.Region || (v.Zone != "" && h.Zone != v.Zone) || !canServeFileSystem(h, v) {
@@ -61,7 +61,7 @@ func firstFileHost(r store.Reader, v *model.Volume, policy scheduler.Policy) (be
 
 // UpdateFileSystem stores a file system, copies its tags to its volume, and grows the volume to sizeGiB. The volume
 // never shrinks.
-func RetagFileSystem(tx *store.Tx, f *model.FileSystem, sizeGiB int, policy scheduler.Policy) error {
+func UpdateFileSystem(tx *store.Tx, f *model.FileSystem, sizeGiB int, policy scheduler.Policy) error {
 	v := store.Volumes.Get(tx, f.Volume)
 	if v == nil {
 		return store.FileSystems.Put(tx, f)
@@ -130,7 +130,7 @@ func FileSystemState(r store.Reader, f *model.FileSystem) (state, problem string
 
 	problem = cmp.Or(problem, v.Fault)
 	switch {
-	case !ServesFiles(f, v) || (f.Server.Host != v.Host && v.Made):
+	case !ShouldServeFiles(f, v) || (f.Server.Host != v.Host && v.Made):
 		return "updating", problem
 	case !v.Made:
 		return "creating", problem
@@ -138,9 +138,9 @@ func FileSystemState(r store.Reader, f *model.FileSystem) (state, problem string
 	return "available", problem
 }
 
-// ServesFiles reports whether the host of a file system's volume should run the NFS server. The server is off while the
+// ShouldServeFiles reports whether the host of a file system's volume should run the NFS server. The server is off while the
 // volume is being moved, restored or renamed.
-func ServesFiles(f *model.FileSystem, v *model.Volume) bool {
+func ShouldServeFiles(f *model.FileSystem, v *model.Volume) bool {
 	return v.State == model.VolumeAvailable && f.MoveTo == "" && v.From == "" && v.Restore == "" && v.Renames == "" && !v.PoolMove.Running
 }
 

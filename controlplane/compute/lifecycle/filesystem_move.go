@@ -27,7 +27,7 @@ func FileSystemStep(r store.Reader, id string, now time.Time, policy scheduler.P
 
 	switch h := store.Hosts.Get(r, v.Host); {
 	case h == nil: // the volume is being restored, or its host was lost before formatting it
-		if to, _ := firstFileHost(r, v, policy); to != nil && v.Restore == "" {
+		if to, _ := chooseFileSystemHost(r, v, policy); to != nil && v.Restore == "" {
 			return func(tx *store.Tx) error { return bringVolume(tx, v, to.ID) }
 		}
 
@@ -46,13 +46,13 @@ func FileSystemStep(r store.Reader, id string, now time.Time, policy scheduler.P
 	case !h.Up:
 		if fenced(h.ID) && now.Sub(h.UpChanged) >= FailoverDelay && FileSystemRecovers(r, f) {
 			return func(tx *store.Tx) error {
-				_, err := failOverFiles(tx, f, filesCopy(tx, f))
+				_, err := restoreFileSystemFromCopy(tx, f, newestFileSystemCopy(tx, f))
 				return err
 			}
 		}
 
-	case ServesFiles(f, v):
-		if to := DrainsTo(r, v); to != "" {
+	case ShouldServeFiles(f, v):
+		if to := DrainDestination(r, v); to != "" {
 			return func(tx *store.Tx) error { return moveFileSystem(tx, f, to) }
 		}
 	}
@@ -62,7 +62,7 @@ func FileSystemStep(r store.Reader, id string, now time.Time, policy scheduler.P
 // DrainDestination returns the host to which a file system's volume should move because its own host is being emptied
 // (drained) or lacks the NFS server software. It returns "" if no move is needed, or if no other host can take the
 // volume, which then stays where it is.
-func DrainsTo(r store.Reader, v *model.Volume) string {
+func DrainDestination(r store.Reader, v *model.Volume) string {
 	h := store.Hosts.Get(r, v.Host)
 	if h == nil || (!h.Draining && canServeFileSystem(h, v)) {
 		return ""
@@ -100,8 +100,8 @@ func moveFileSystem(tx *store.Tx, f *model.FileSystem, to string) error {
 	return store.FileSystems.Put(tx, &next)
 }
 
-// GuardsFiles reports whether a host's guardian, a watchdog process, must kill a file system's NFS server when the host
+// NeedsFileGuard reports whether a host's guardian, a watchdog process, must kill a file system's NFS server when the host
 // loses contact with the cluster. Only then can another host safely take over.
-func GuardsFiles(r store.Reader, f *model.FileSystem, h *model.Host) bool {
+func NeedsFileGuard(r store.Reader, f *model.FileSystem, h *model.Host) bool {
 	return h.Storage != "" || (h.Guardian && FileReplicaInterval(r, f) > 0 && ReplicationSettings(r).Automatic)
 }

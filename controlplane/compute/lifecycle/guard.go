@@ -60,9 +60,9 @@ func guardTargetsOn(r store.Reader, h *model.Host) (all []guardTarget) {
 		}})
 	}
 
-	for _, f := range servedBy(r, h.ID) {
+	for _, f := range fileSystemsServedBy(r, h.ID) {
 		guarded := f.Server.Host == h.ID && f.Server.Guarded
-		all = append(all, guardTarget{f.Guard, guarded, GuardsFiles(r, f, h), func(tx *store.Tx, g model.Guard) error {
+		all = append(all, guardTarget{f.Guard, guarded, NeedsFileGuard(r, f, h), func(tx *store.Tx, g model.Guard) error {
 			next := *f
 			next.Guard, next.Server.Guarded = g, f.Server.Guarded && g.Round == f.Guard.Round
 			return store.FileSystems.Put(tx, &next)
@@ -71,10 +71,10 @@ func guardTargetsOn(r store.Reader, h *model.Host) (all []guardTarget) {
 	return all
 }
 
-// servedBy returns the file systems that a host is told to serve.
-func servedBy(r store.Reader, host string) (all []*model.FileSystem) {
+// fileSystemsServedBy returns the file systems that a host is told to serve.
+func fileSystemsServedBy(r store.Reader, host string) (all []*model.FileSystem) {
 	for f := range store.FileSystems.List(r) {
-		if v := store.Volumes.Get(r, f.Volume); v != nil && v.Host == host && ServesFiles(f, v) {
+		if v := store.Volumes.Get(r, f.Volume); v != nil && v.Host == host && ShouldServeFiles(f, v) {
 			all = append(all, f)
 		}
 	}
@@ -104,8 +104,8 @@ func (s guardTarget) nextGuard(exit Exit, now time.Time) model.Guard {
 // reused after the cluster's database was restored from a backup.
 func nextRound(g model.Guard, now time.Time) int64 { return max(g.Round+1, now.UnixMilli()) }
 
-// GuardsAreDue reports whether UpdateGuards would change anything.
-func GuardsAreDue(r store.Reader, host string, exit Exit) bool {
+// GuardsNeedUpdate reports whether UpdateGuards would change anything.
+func GuardsNeedUpdate(r store.Reader, host string, exit Exit) bool {
 	h := store.Hosts.Get(r, host)
 	if !SupportsGuardRelease(r, h) {
 		return false
@@ -163,7 +163,7 @@ type GuardCounts struct {
 }
 
 // GuardCountsOf counts a host's guests and file servers by what its guardian will do with them.
-func GuardedOn(r store.Reader, h *model.Host) (n GuardCounts) {
+func GuardCountsOf(r store.Reader, h *model.Host) (n GuardCounts) {
 	for _, s := range guardTargetsOn(r, h) {
 		marked := s.guarded || (s.guard.Released && !s.guard.Confirmed && SupportsGuardRelease(r, h))
 		if marked {

@@ -77,7 +77,7 @@ func TestAServersReleaseOutlastsItsStop(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := releasing(t)
 		round := w.updateGuards(Exit{Server: time.Minute}).Guard.Round
-		marked := func() int { return GuardedOn(w.view(), store.Hosts.Get(w.view(), "host-1")).Marked }
+		marked := func() int { return GuardCountsOf(w.view(), store.Hosts.Get(w.view(), "host-1")).Marked }
 		if marked() != 1 {
 			t.Error("the server need not wait for the host's confirmation")
 		}
@@ -87,7 +87,7 @@ func TestAServersReleaseOutlastsItsStop(t *testing.T) {
 		}
 
 		time.Sleep(59 * time.Second)
-		if GuardsAreDue(w.view(), "host-1", Exit{}) {
+		if GuardsNeedUpdate(w.view(), "host-1", Exit{}) {
 			t.Error("the next leader guards the guest while the server may still be stopping")
 		}
 		time.Sleep(time.Second)
@@ -114,7 +114,7 @@ func TestAReleasedGuestOnSharedStorageNeedsTheOperatorsWord(t *testing.T) {
 		}
 
 		result, err := FailOverHost(tx, "host-1", FailoverRequest{HasStopped: func(bool) bool { return true }})
-		if len(result.Returned) != 1 || result.Returned[0].Lost() {
+		if len(result.FailedOver) != 1 || result.FailedOver[0].Lost() {
 			t.Errorf("the result is %+v", result)
 		}
 		return err

@@ -98,7 +98,7 @@ func RemoveLost(tx *store.Tx, id string, policy scheduler.Policy) ([]copies.Item
 	if err := firstError(handOverCeph(tx, id), checkAbandonable(tx, id)); err != nil {
 		return nil, err
 	}
-	items, err := reviveLost(tx, copies.Machine{Host: id}, policy)
+	items, err := restoreLostVolumes(tx, copies.Machine{Host: id}, policy)
 	if err != nil {
 		return nil, err
 	}
@@ -110,7 +110,7 @@ func RemoveLost(tx *store.Tx, id string, policy scheduler.Policy) ([]copies.Item
 
 // restoreLostVolumes restores the volumes of a lost machine from their snapshots. It returns the resources that had no
 // up-to-date copy on another machine, and the outcome for each.
-func reviveLost(tx *store.Tx, m copies.Machine, policy scheduler.Policy) ([]copies.Item, error) {
+func restoreLostVolumes(tx *store.Tx, m copies.Machine, policy scheduler.Policy) ([]copies.Item, error) {
 	items := copies.Without(tx, m)
 	if err := Cordon(tx, m.Host, true); err != nil {
 		return nil, err
@@ -168,11 +168,11 @@ func removeHost(tx *store.Tx, id string, lost bool) error {
 		return held("it holds %d capacity reservation slots, and no other host has capacity for them yet", u.Reserved)
 	}
 
-	if err := firstError(promoteCopiesOf(tx, id), loseSnapshots(tx, id)); err != nil {
+	if err := firstError(promoteCopiesOf(tx, id), abandonHostSnapshots(tx, id)); err != nil {
 		return err
 	}
 	for _, v := range leftovers {
-		if err := fileDeleted(tx, v, id); err != nil {
+		if err := handleDeletedFile(tx, v, id); err != nil {
 			return err
 		}
 	}
@@ -211,7 +211,7 @@ func AbandonHost(tx *store.Tx, id string) error {
 		}
 	}
 
-	if err := loseSnapshots(tx, id); err != nil {
+	if err := abandonHostSnapshots(tx, id); err != nil {
 		return err
 	}
 
@@ -298,7 +298,7 @@ func loseVolume(tx *store.Tx, id, host string) error {
 	next := *v
 	switch {
 	case v.State == model.VolumeDeleting, v.Host != host && v.From != host:
-		return fileDeleted(tx, v, host)
+		return handleDeletedFile(tx, v, host)
 	case v.From != "" && v.Host == host:
 		next.Host, next.From = v.From, ""
 		return store.Volumes.Put(tx, &next)
@@ -321,7 +321,7 @@ func loseVolume(tx *store.Tx, id, host string) error {
 func dropSlotsOn(tx *store.Tx, r *model.CapacityReservation, host string) error {
 	row := *r
 	row.Slots = row.CloneSlots()
-	if err := reserve(tx, &row, host, -row.Slots[host]); err != nil {
+	if err := addReservedUsage(tx, &row, host, -row.Slots[host]); err != nil {
 		return err
 	}
 	delete(row.Slots, host)

@@ -94,8 +94,8 @@ func RetryDue(h *model.Host, now time.Time) bool {
 	return !h.Failing.Until.IsZero() && !now.Before(h.Failing.Until)
 }
 
-// Retry allows a trial launch on a failing host whose backoff has expired.
-func Retry(tx *store.Tx, id string) error {
+// AllowTrialLaunch allows a trial launch on a failing host whose backoff has expired.
+func AllowTrialLaunch(tx *store.Tx, id string) error {
 	h := store.Hosts.Get(tx, id)
 	if h == nil || !RetryDue(h, tx.Now()) {
 		return nil
@@ -127,7 +127,7 @@ func WhySkipped(h *model.Host) string {
 
 // launchHealthOf returns whether the scheduler may place guests on a host freely, one at a time, or not at all,
 // according to its failed launches.
-func trustIn(r store.Reader, h *model.Host) scheduler.LaunchHealth {
+func launchHealthOf(r store.Reader, h *model.Host) scheduler.LaunchHealth {
 	switch {
 	case h.Failing.Launches < failureThreshold:
 		return scheduler.Healthy

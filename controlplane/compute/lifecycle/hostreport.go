@@ -81,7 +81,7 @@ func ReportHost(tx *store.Tx, id string, r HostReport) error {
 		next.Machines = r.Machines
 	}
 
-	if h.Failing.Why.Code == codeDiskFull && (totalFree(&next) > totalFree(h) || (h.Unready != "" && r.Unready == "")) {
+	if h.Failing.Why.Code == codeDiskFull && (totalFreeMiB(&next) > totalFreeMiB(h) || (h.Unready != "" && r.Unready == "")) {
 		next.Failing = model.Failing{}
 	}
 
@@ -92,7 +92,7 @@ func ReportHost(tx *store.Tx, id string, r HostReport) error {
 		return err
 	}
 
-	if changed := changedPools(h, &next); len(changed) > 0 {
+	if changed := changedPoolRepositories(h, &next); len(changed) > 0 {
 		if err := markUnreachableIn(tx, func(repository string) bool { return slices.Contains(changed, repository) }); err != nil {
 			return err
 		}
@@ -108,7 +108,7 @@ func ReportHost(tx *store.Tx, id string, r HostReport) error {
 }
 
 // totalFreeMiB returns the free space in all storage pools of a host.
-func totalFree(h *model.Host) (mib int) {
+func totalFreeMiB(h *model.Host) (mib int) {
 	for _, p := range h.AllPools() {
 		mib += p.FreeMiB
 	}

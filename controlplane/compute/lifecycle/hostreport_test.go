@@ -15,7 +15,7 @@ func (w *world) hostSays(host string, r HostReport) {
 		if err := ReportHost(tx, host, r); err != nil {
 			return err
 		}
-		return Index(tx, scheduler.Policy{}, host)
+		return UpdateIndex(tx, scheduler.Policy{}, host)
 	})
 }
 
@@ -57,7 +57,7 @@ func TestRoomAgain(t *testing.T) {
 	for range failureThreshold {
 		w.update(func(tx *store.Tx) error { return recordLaunchFailure(tx, "host-1", diskFull) })
 	}
-	trust := func() scheduler.LaunchHealth { return trustIn(w.view(), store.Hosts.Get(w.view(), "host-1")) }
+	trust := func() scheduler.LaunchHealth { return launchHealthOf(w.view(), store.Hosts.Get(w.view(), "host-1")) }
 	w.hostSays("host-1", HostReport{DiskMiB: 10000, FreeMiB: 50})
 	if trust() != scheduler.Failing {
 		t.Error("trusted with a disk that is still full")

@@ -18,7 +18,7 @@ const TaskVisibleFor = 7 * 24 * time.Hour
 // ImportSnapshot creates a pending snapshot, and assigns a host to import it from a disk image file. The caller must
 // have set the owning account, the file's location, the details that the user supplied, and the encryption.
 func ImportSnapshot(tx *store.Tx, s model.Snapshot) (*model.Snapshot, error) {
-	h, err := Importer(tx, s.Region, &s.Import)
+	h, err := ChooseImportHost(tx, s.Region, &s.Import)
 	if err != nil {
 		return nil, err
 	}
@@ -34,7 +34,7 @@ func ImportSnapshot(tx *store.Tx, s model.Snapshot) (*model.Snapshot, error) {
 
 // ChooseImportHost returns the host that should import a disk image into its repository, the store for its snapshots.
 // It returns ErrNoRepository if no host can.
-func Importer(r store.Reader, region string, from *model.DiskImport) (*model.Host, error) {
+func ChooseImportHost(r store.Reader, region string, from *model.DiskImport) (*model.Host, error) {
 	readsOVA := func(h *model.Host) bool {
 		return h.Repository != "" && slices.Contains(h.Features, model.FeatureOVADisks) && supportsGrant(h, from.Grant)
 	}
@@ -92,7 +92,7 @@ func transferHost(r store.Reader, region string, fits func(*model.Host) bool) (b
 // BeginExport assigns a host to export an image to a bucket. The caller must have set the task's source and
 // destination.
 func BeginExport(tx *store.Tx, t *model.ImageTask) error {
-	t.Host, t.State, t.Stage = exporter(tx, t, ""), model.TaskActive, "pending"
+	t.Host, t.State, t.Stage = chooseExportHost(tx, t, ""), model.TaskActive, "pending"
 	if t.Host == "" && t.Grant.Is() {
 		return fmt.Errorf("%w for the image %s: no host that is up can access its repository and has a release with S3", ErrNoRepository, t.Image)
 	}
@@ -104,7 +104,7 @@ func BeginExport(tx *store.Tx, t *model.ImageTask) error {
 
 // chooseExportHost returns the ID of a host that can read the image that a task exports, or "". It never returns the
 // host whose ID is besides.
-func exporter(r store.Reader, t *model.ImageTask, besides string) string {
+func chooseExportHost(r store.Reader, t *model.ImageTask, besides string) string {
 	s := store.Snapshots.Get(r, t.SnapshotID)
 	h := transferHost(r, t.Region, func(h *model.Host) bool {
 		return h.ID != besides && supportsGrant(h, t.Grant) && (t.Digest != "" || (s != nil && h.Repository == s.Repository))
@@ -154,11 +154,11 @@ func CancelTask(tx *store.Tx, t *model.ImageTask, reason string) error {
 	if err := endTask(tx, &next, model.TaskDeleted, reason); err != nil {
 		return err
 	}
-	return dropImported(tx, &next)
+	return deleteImportedSnapshots(tx, &next)
 }
 
-// dropImported deletes the snapshots that a task has created.
-func dropImported(tx *store.Tx, t *model.ImageTask) error {
+// deleteImportedSnapshots deletes the snapshots that a task has created.
+func deleteImportedSnapshots(tx *store.Tx, t *model.ImageTask) error {
 	for _, d := range t.Disks {
 		s := store.Snapshots.Get(tx, d.Snapshot)
 		if s == nil || d.Given || s.State == model.SnapshotDeleted {
@@ -190,11 +190,11 @@ func settleTasks(tx *store.Tx, s *model.Snapshot) error {
 		switch {
 		case s.State == model.SnapshotError:
 			if err = endTask(tx, &next, model.TaskFailed, s.Message); err == nil {
-				err = dropImported(tx, &next)
+				err = deleteImportedSnapshots(tx, &next)
 			}
 		case s.State == model.SnapshotDeleted:
 			if err = endTask(tx, &next, model.TaskDeleted, "the snapshot "+s.ID+" was deleted"); err == nil {
-				err = dropImported(tx, &next)
+				err = deleteImportedSnapshots(tx, &next)
 			}
 		case whole:
 			err = continueImport(tx, &next)
@@ -212,7 +212,7 @@ func SettleTask(tx *store.Tx, snapshot string) error {
 }
 
 // ImportedRootDevice is the device name of an imported image's root disk, as in EC2.
-const ImportedRoot = "/dev/sda1"
+const ImportedRootDevice = "/dev/sda1"
 
 // finishImport completes an import task, and creates its image unless the task imports only a snapshot.
 func finishImport(tx *store.Tx, t *model.ImageTask) error {
@@ -224,7 +224,7 @@ func finishImport(tx *store.Tx, t *model.ImageTask) error {
 	root := store.Snapshots.Get(tx, t.Disks[0].Snapshot)
 	i := &model.Image{
 		ID: ids.New(ids.Image), Owned: t.Owned, Name: t.ID, Description: t.Description, VirtualBytes: int64(root.SizeGiB) << 30, Arch: t.Arch,
-		RootDevice: cmp.Or(t.Disks[0].Device, ImportedRoot), SnapshotID: root.ID, BootMode: cmp.Or(t.BootMode, root.Import.BootMode, "legacy-bios"),
+		RootDevice: cmp.Or(t.Disks[0].Device, ImportedRootDevice), SnapshotID: root.ID, BootMode: cmp.Or(t.BootMode, root.Import.BootMode, "legacy-bios"),
 		ENASupport: true, State: ImageAvailable, Created: tx.Now(), Encrypted: root.KMSKey != "",
 	}
 	if t.Arch == "arm64" { // arm64 has no BIOS, so the boot mode detected on the disk is ignored
@@ -275,7 +275,7 @@ func applyImportOptions(r store.Reader, i *model.Image, want model.ImportedImage
 func reassignTransfers(tx *store.Tx, host string) error {
 	for _, t := range slices.Collect(store.ImageTasksByBusy.All(tx, host)) {
 		next := *t
-		if next.Host = exporter(tx, t, host); next.Host == "" {
+		if next.Host = chooseExportHost(tx, t, host); next.Host == "" {
 			if err := endTask(tx, &next, model.TaskFailed, "the task's host was lost, and no other host can access the image"); err != nil {
 				return err
 			}

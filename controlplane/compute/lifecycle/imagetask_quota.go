@@ -39,7 +39,7 @@ func CheckImportQuota(tx *store.Tx, host string, r SnapshotReport, quota Snapsho
 		if err := endTask(tx, &next, model.TaskFailed, message); err != nil {
 			return err
 		}
-		if err := dropImported(tx, &next); err != nil {
+		if err := deleteImportedSnapshots(tx, &next); err != nil {
 			return err
 		}
 	}

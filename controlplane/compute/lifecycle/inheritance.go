@@ -119,7 +119,7 @@ func TPMAwaitsRestore(r store.Reader, i *model.Instance) bool {
 }
 
 // SaveTPM stores the TPM state of an instance whose root volume is being detached.
-func KeepTPM(tx *store.Tx, instance string, state []byte) error {
+func SaveTPM(tx *store.Tx, instance string, state []byte) error {
 	return editInheritance(tx, instance, func(h *model.Inheritance) { h.TPM = state })
 }
 
@@ -128,7 +128,7 @@ func dropTPM(tx *store.Tx, instance string) error {
 	if h := store.Inheritances.Get(tx, instance); h == nil || len(h.TPM) == 0 {
 		return nil
 	}
-	return KeepTPM(tx, instance, nil)
+	return SaveTPM(tx, instance, nil)
 }
 
 // InheritedTPM returns the TPM state that was saved when an instance's previous root volume was detached. v is the

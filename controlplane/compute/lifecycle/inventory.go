@@ -206,5 +206,5 @@ func releaseBoot(tx *store.Tx, b *model.Boot) error {
 			return err
 		}
 	}
-	return firstError(store.Boots.Put(tx, &end), freeDevices(tx, b.Host, BootReport{Instance: b.Instance, Epoch: b.Epoch, Phase: end.Phase}))
+	return firstError(store.Boots.Put(tx, &end), releaseDevices(tx, b.Host, BootReport{Instance: b.Instance, Epoch: b.Epoch, Phase: end.Phase}))
 }

@@ -146,13 +146,13 @@ func unreservedIPv6(r store.Reader, s *model.Subnet) []netip.Prefix {
 	for reservation := range store.CIDRReservationsBySubnet.All(r, s.ID) {
 		reserved = append(reserved, reservation.CIDR)
 	}
-	free := subtract(s.IPv6.CIDR, reserved)
+	free := subtractPrefixes(s.IPv6.CIDR, reserved)
 	slices.SortStableFunc(free, func(x, y netip.Prefix) int { return cmp.Compare(x.Bits(), y.Bits()) })
 	return free
 }
 
 // subtractPrefixes returns the prefixes that cover an IPv6 range after the holes are removed from it.
-func subtract(p netip.Prefix, holes []netip.Prefix) []netip.Prefix {
+func subtractPrefixes(p netip.Prefix, holes []netip.Prefix) []netip.Prefix {
 	var inside []netip.Prefix
 	for _, hole := range holes {
 		if !hole.Overlaps(p) {
@@ -170,7 +170,7 @@ func subtract(p netip.Prefix, holes []netip.Prefix) []netip.Prefix {
 	// Split the range in half, and subtract the holes from each half.
 	upper := p.Addr().As16()
 	upper[p.Bits()/8] |= 0x80 >> (p.Bits() % 8)
-	return append(subtract(netip.PrefixFrom(p.Addr(), p.Bits()+1), inside), subtract(netip.PrefixFrom(netip.AddrFrom16(upper), p.Bits()+1), inside)...)
+	return append(subtractPrefixes(netip.PrefixFrom(p.Addr(), p.Bits()+1), inside), subtractPrefixes(netip.PrefixFrom(netip.AddrFrom16(upper), p.Bits()+1), inside)...)
 }
 
 // RandomIPv6 returns a random address in an IPv6 range.
@@ -187,7 +187,7 @@ func RandomIPv6(p netip.Prefix) netip.Addr {
 // dropUnavailableIPv6 removes the IPv6 addresses and prefixes that are no longer free from the interface n. It is used
 // when a running guest that the cluster state did not know is added to that state. It returns a note about each
 // removal.
-func adoptIPv6(r store.Reader, s *model.Subnet, n *model.Interface) (notes []string) {
+func dropUnavailableIPv6(r store.Reader, s *model.Subnet, n *model.Interface) (notes []string) {
 	old := store.Interfaces.Get(r, n.ID)
 	if old == nil {
 		old = new(model.Interface)

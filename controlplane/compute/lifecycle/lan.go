@@ -70,7 +70,7 @@ func RequireLANs(r store.Reader, i *model.Instance, request *scheduler.Request) 
 }
 
 // DescribeLANs names LANs for a message, such as "the LAN home and the LAN iot".
-func NameLANs(r store.Reader, ids []string) string {
+func DescribeLANs(r store.Reader, ids []string) string {
 	var names []string
 	for _, id := range ids {
 		if l := store.LANs.Get(r, id); l != nil {

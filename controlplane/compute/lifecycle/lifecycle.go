@@ -98,7 +98,7 @@ func createBoot(tx *store.Tx, i *model.Instance, b *model.Boot) error {
 	if err := firstError(reserveResources(tx, b), bringVolumes(tx, i.ID, b.Host)); err != nil {
 		return err
 	}
-	return forgetBoots(tx, i)
+	return deleteOldBoots(tx, i)
 }
 
 // newBoot returns the row of a boot on the host that the scheduler has assigned. It decides the guest's virtual
@@ -123,7 +123,7 @@ func newBoot(tx *store.Tx, i *model.Instance, epoch int64, size Size, assignment
 
 // deleteOldBoots deletes the boots that are older than the previous boot. The destination boot of a migration is kept
 // until its host has reported cleaning it up, because that host may have a guest that never ran.
-func forgetBoots(tx *store.Tx, i *model.Instance) error {
+func deleteOldBoots(tx *store.Tx, i *model.Instance) error {
 	boots := slices.Collect(store.BootsByInstance.All(tx, i.ID))
 	last := int64(0)
 	for _, b := range boots {

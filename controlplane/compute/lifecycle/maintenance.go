@@ -11,7 +11,7 @@ import (
 
 // maintenanceReason is the explanation that users see for an instance that is stopped for its host's maintenance. The
 // maintenance job starts such instances again afterwards.
-var forMaintenance = model.ReasonFor(DrainReason.Code, "Stopped for the maintenance of its host")
+var maintenanceReason = model.ReasonFor(DrainReason.Code, "Stopped for the maintenance of its host")
 
 // BeginMaintenance marks a host as draining for maintenance: it accepts no new guests, and its guests migrate away.
 // Instances that cannot migrate keep running until the maintenance job stops them.
@@ -22,7 +22,7 @@ func BeginMaintenance(tx *store.Tx, h *model.Host) error {
 }
 
 // UnderMaintenance reports whether a maintenance job is working on a host now.
-func Maintained(r store.Reader, h *model.Host) bool {
+func UnderMaintenance(r store.Reader, h *model.Host) bool {
 	j := store.JobsByLock.First(r, model.LockMachines)
 	return j != nil && !h.Maintenance.Before(j.Created)
 }
@@ -57,7 +57,7 @@ func cancelStops(tx *store.Tx, host string) error {
 
 // StopForMaintenance asks an instance that cannot migrate to shut down.
 func StopForMaintenance(tx *store.Tx, i *model.Instance, why string) error {
-	reason := forMaintenance
+	reason := maintenanceReason
 	reason.Message += ", because it cannot be migrated: " + why
 	return stopFor(tx, i, model.WantStopped, reason)
 }
@@ -68,7 +68,7 @@ func StoppedForMaintenance(r store.Reader, host string) (all []*model.Instance) 
 	for v := range store.VolumesByHost.All(r, host) {
 		i := store.Instances.Get(r, v.Instance)
 		if i != nil && i.RootVolume == v.ID && v.Host == host && i.Effective() == model.WantStopped &&
-			strings.HasPrefix(i.Reason.Message, forMaintenance.Message) {
+			strings.HasPrefix(i.Reason.Message, maintenanceReason.Message) {
 			all = append(all, i)
 		}
 	}

@@ -27,7 +27,7 @@ const MigrationLimit = 30 * time.Minute
 // Migrate starts the live migration of a running instance, and returns the destination boot. to is the ID of the
 // destination host. If it is empty, the scheduler chooses the host. by names the requester.
 func Migrate(tx *store.Tx, id, to, by string, policy scheduler.Policy) (*model.Boot, error) {
-	old, err := movable(tx, store.Instances.Get(tx, id))
+	old, err := migratableBoot(tx, store.Instances.Get(tx, id))
 	if err != nil {
 		return nil, err
 	}
@@ -62,7 +62,7 @@ func migrate(tx *store.Tx, old *model.Boot, to, by string, policy scheduler.Poli
 	place, why := placeMove(tx, i, request, policy)
 	if len(place.Assignments) == 0 {
 		if why.NoLAN() {
-			others = "; it needs " + NameLANs(tx, request.LANs) + others
+			others = "; it needs " + DescribeLANs(tx, request.LANs) + others
 		}
 		return nil, apierr.New("InsufficientInstanceCapacity", "instance %s cannot migrate to any host: %s%s", id, why, others)
 	}
@@ -94,7 +94,7 @@ func migrate(tx *store.Tx, old *model.Boot, to, by string, policy scheduler.Poli
 }
 
 // migratableBoot returns the current boot of an instance that can migrate, or an error that says why it cannot.
-func movable(r store.Reader, i *model.Instance) (*model.Boot, error) {
+func migratableBoot(r store.Reader, i *model.Instance) (*model.Boot, error) {
 	if i == nil {
 		return nil, apierr.New("InvalidInstanceID.NotFound", "the instance does not exist")
 	}
@@ -124,18 +124,18 @@ func movable(r store.Reader, i *model.Instance) (*model.Boot, error) {
 
 // stopInsteadAdvice is appended to the errors for a user who has requested an impossible migration. The code that
 // empties a host of its guests removes this advice from its messages.
-const stopInstead = "; stop and start the instance instead"
+const stopInsteadAdvice = "; stop and start the instance instead"
 
 // checkCanLeaveHost returns an error if a guest cannot migrate, even after its pending operations are complete. For
 // example, QEMU cannot copy the internal state of a physical device that is passed through to the guest.
 func checkCanLeaveHost(r store.Reader, i *model.Instance, b *model.Boot) error {
 	if len(b.Devices) > 0 {
 		return apierr.New("IncorrectInstanceState",
-			"instance %s has a device of its host, which cannot be migrated"+stopInstead, i.ID)
+			"instance %s has a device of its host, which cannot be migrated"+stopInsteadAdvice, i.ID)
 	}
 	if i.Store.Disks > 0 {
 		return apierr.New("IncorrectInstanceState",
-			"instance %s has an instance store, which cannot be migrated"+stopInstead, i.ID)
+			"instance %s has an instance store, which cannot be migrated"+stopInsteadAdvice, i.ID)
 	}
 	if i.Placement.Tenancy == "host" && i.Placement.Affinity == "host" {
 		return apierr.New("IncorrectInstanceState", "instance %s has host affinity and cannot leave its Dedicated Host", i.ID)

@@ -17,7 +17,7 @@ import (
 // chooseBases sets the Base of each of an instance's volumes at the start of a migration. i is the instance's row from
 // before the migration.
 func chooseBases(tx *store.Tx, i *model.Instance, from, to *model.Host) error {
-	possible := tx.Knows(schema.MigrationBases) && from.Storage == "" && usesBases(from) && usesBases(to) && !lastMigrationFailed(tx, i)
+	possible := tx.Knows(schema.MigrationBases) && from.Storage == "" && supportsMigrationBases(from) && supportsMigrationBases(to) && !lastMigrationFailed(tx, i)
 
 	for _, v := range volumesOf(tx, i.ID) {
 		base := ""
@@ -31,7 +31,7 @@ func chooseBases(tx *store.Tx, i *model.Instance, from, to *model.Host) error {
 	return nil
 }
 
-func usesBases(h *model.Host) bool {
+func supportsMigrationBases(h *model.Host) bool {
 	return h != nil && slices.Contains(h.Features, model.FeatureMigrationBases)
 }
 

@@ -27,7 +27,7 @@ func poolRepositories(h *model.Host, reported []model.PoolRepository) (all []mod
 
 // changedPoolRepositories returns the IDs of the pool repositories that were added or removed between two versions of a
 // host's row. A repository that only went offline does not count.
-func changedPools(before, after *model.Host) (ids []string) {
+func changedPoolRepositories(before, after *model.Host) (ids []string) {
 	for _, r := range slices.Concat(before.PoolRepositories, after.PoolRepositories) {
 		if before.PoolWith(r.ID) == "" || after.PoolWith(r.ID) == "" {
 			ids = append(ids, r.ID)

@@ -34,7 +34,7 @@ func ServiceNode(r store.Reader, n *model.NetworkNode) *model.NetworkNode {
 // serviceNodeHost returns the host for a node of a PrivateLink endpoint, which is the host of its ServiceNode. The two
 // nodes are connected by a veth pair, a virtual cable that works only within one host. An endpoint that the service's
 // owner has rejected gets no host.
-func serviceHost(r store.Reader, n *model.NetworkNode) string {
+func serviceNodeHost(r store.Reader, n *model.NetworkNode) string {
 	if e := store.VPCEndpoints.Get(r, n.Endpoint); e == nil || e.Acceptance == model.AcceptanceRejected {
 		return ""
 	}

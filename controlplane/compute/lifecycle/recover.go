@@ -64,7 +64,7 @@ func Recover(tx *store.Tx, id string, policy scheduler.Policy, fenced func(host 
 
 	request := sharedStorageRequest(tx, i, old, was)
 	if was.Storage == "" && !was.Up {
-		return failOverLost(tx, i, was, policy)
+		return failOverAutomatically(tx, i, was, policy)
 	} else if was.Storage == "" { // the host is back, and its disks have the newest data
 		request.Hosts = []string{was.ID}
 	}
@@ -83,7 +83,7 @@ func Recover(tx *store.Tx, id string, policy scheduler.Policy, fenced func(host 
 	}
 
 	i = store.Instances.Get(tx, id)
-	if err := moveVolumes(tx, i, assigned.Host); err != nil {
+	if err := setVolumesHost(tx, i, assigned.Host); err != nil {
 		return err
 	}
 	next := *i

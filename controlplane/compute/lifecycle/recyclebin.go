@@ -12,7 +12,7 @@ import (
 // retentionDays returns the number of days for which a deleted resource with the given tags stays recoverable in its
 // account's Recycle Bin. Rules that select resources by tag take precedence over rules for the whole region. Among the
 // rules of one kind, the longest period applies.
-func retention(r store.Reader, of model.Owned, resourceType string, tags model.Tags) int {
+func retentionDays(r store.Reader, of model.Owned, resourceType string, tags model.Tags) int {
 	named, general := 0, 0
 	for x := range store.RetentionRulesByOwner.All(r, store.Key(of.Account, of.Region)) {
 		switch {
@@ -32,7 +32,7 @@ func retention(r store.Reader, of model.Owned, resourceType string, tags model.T
 // newBinEntry returns the Recycle Bin retention period for a resource that is deleted now. It is zero if no retention
 // rule applies.
 func newBinEntry(tx *store.Tx, of model.Owned, resourceType string, tags model.Tags) model.Bin {
-	if days := retention(tx, of, resourceType, tags); days > 0 {
+	if days := retentionDays(tx, of, resourceType, tags); days > 0 {
 		return model.Bin{Entered: tx.Now(), Leaves: tx.Now().AddDate(0, 0, days)}
 	}
 	return model.Bin{}
@@ -76,7 +76,7 @@ func DeregisterImage(tx *store.Tx, i *model.Image) error {
 }
 
 // RecycleBinIDs yields the IDs of the snapshots, volumes and images in the recycle bin.
-func Binned(r store.Reader) iter.Seq[string] {
+func RecycleBinIDs(r store.Reader) iter.Seq[string] {
 	return func(yield func(string) bool) {
 		for s := range store.SnapshotsByBinned.All(r, store.InBin) {
 			if !yield(s.ID) {
@@ -111,7 +111,7 @@ func BinExpiry(r store.Reader, id string) time.Time {
 }
 
 // DeleteExpiredFromBin permanently deletes a resource in the recycle bin if its retention period has ended.
-func EmptyBin(tx *store.Tx, id string, now time.Time) error {
+func DeleteExpiredFromBin(tx *store.Tx, id string, now time.Time) error {
 	if leaves := BinExpiry(tx, id); leaves.IsZero() || now.Before(leaves) {
 		return nil
 	}

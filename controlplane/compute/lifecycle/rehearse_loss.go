@@ -61,9 +61,9 @@ func RehearseLoss(tx *store.Tx, m copies.Machine, hasLeader bool, policy schedul
 	if err != nil {
 		return loss, err
 	}
-	loss.Failover, loss.FailoverAll = first.Returned, rest.Returned
+	loss.Failover, loss.FailoverAll = first.FailedOver, rest.FailedOver
 
-	loss.Removal, err = reviveLost(tx, m, policy)
+	loss.Removal, err = restoreLostVolumes(tx, m, policy)
 	whyLeft := map[string]string{}
 	for _, item := range rest.Left {
 		whyLeft[item.ID] = item.Left
@@ -91,7 +91,7 @@ func (l *Loss) rehearseRecovery(tx *store.Tx, dead *model.Host, policy scheduler
 
 		item := copies.ItemOf(before)
 		if after := store.Volumes.Get(tx, f.Volume); after.Holder() != dead.ID {
-			l.ByItself = append(l.ByItself, withCopy(tx, item, before, after))
+			l.ByItself = append(l.ByItself, withRestoreSource(tx, item, before, after))
 		} else if dead.Storage != "" {
 			item.Left = "no other host with the same storage can serve it"
 			l.Waiting = append(l.Waiting, item)
@@ -125,7 +125,7 @@ func recoveredItems(r store.Reader, i *model.Instance, next *model.Boot, before 
 	items := []copies.Item{copies.InstanceItem(i)}
 	items[0].StartsOn = store.Hosts.Get(r, next.Host).Name
 	for _, v := range before {
-		item := withCopy(r, copies.ItemOf(v), v, store.Volumes.Get(r, v.ID))
+		item := withRestoreSource(r, copies.ItemOf(v), v, store.Volumes.Get(r, v.ID))
 		if item.Snapshot == "" {
 			continue
 		}
@@ -139,14 +139,14 @@ func recoveredItems(r store.Reader, i *model.Instance, next *model.Boot, before 
 
 // withRestoreSource adds to an item the snapshot from which its volume was restored, if any. before and after are the
 // volume's rows before and after the recovery.
-func withCopy(r store.Reader, item copies.Item, before, after *model.Volume) copies.Item {
+func withRestoreSource(r store.Reader, item copies.Item, before, after *model.Volume) copies.Item {
 	if after == nil {
 		return item
 	}
 	if after.Loading && (!before.Loading || after.Filled.After(before.Filled)) {
 		item.Snapshot, item.Saved = after.SnapshotID, store.Snapshots.Get(r, after.SnapshotID).Created
 	}
-	if s := returnedTo(r, after); s != nil {
+	if s := heldDiskBeingRestored(r, after); s != nil {
 		item.Snapshot, item.Saved = s.ID, s.Created
 	}
 	return item

@@ -42,8 +42,8 @@ func holdDisks(tx *store.Tx, id, from, to string, volumes []*model.Volume) error
 		return nil
 	}
 
-	moment, at := ids.New(ids.Snapshot), heldTime(tx, x)
-	if begun := unfinishedMove(tx, x, from, volumes); begun != nil {
+	moment, at := ids.New(ids.Snapshot), heldReplicaTimestamp(tx, x)
+	if begun := heldReplicaToJoin(tx, x, from, volumes); begun != nil {
 		moment, at = begun.Moment, begun.Created
 	}
 
@@ -79,14 +79,14 @@ func needsHeldDisks(r store.Reader, x Replicated, host string) bool {
 	if x.Plan.OverQuota != "" && ReplicatedGiB(r, x.ID) == 0 {
 		return false
 	}
-	return x.replicaWithout(r, host) == nil
+	return x.replicaSurviving(r, host) == nil
 }
 
 // heldReplicaTimestamp returns the creation time for a replica of held disks. That is normally now, because the guest
 // runs on its new host only after the move is recorded. But a failover rejects a replica that lacks a volume which was
 // attached at its creation time. If a volume leaves no file behind, the replica is therefore dated just before that
 // volume was attached.
-func heldTime(tx *store.Tx, x Replicated) time.Time {
+func heldReplicaTimestamp(tx *store.Tx, x Replicated) time.Time {
 	at := tx.Now()
 	for _, v := range x.Volumes {
 		if (v.Arriving || !mayHaveData(v)) && !v.Attached.After(at) {
@@ -98,7 +98,7 @@ func heldTime(tx *store.Tx, x Replicated) time.Time {
 
 // heldReplicaToJoin returns a snapshot of the replica of held disks to which the given volumes should be added, or nil.
 // The volumes of a stopped instance move one by one, but represent one point in time as long as no guest has run.
-func unfinishedMove(r store.Reader, x Replicated, from string, volumes []*model.Volume) *model.Snapshot {
+func heldReplicaToJoin(r store.Reader, x Replicated, from string, volumes []*model.Volume) *model.Snapshot {
 	for _, replica := range Replicas(r, x.ID) {
 		first := replica[0]
 		if first.Held.File == "" {
@@ -139,7 +139,7 @@ func repositoryForHeld(h *model.Host, x Replicated, v *model.Volume) string {
 
 // restoreFromHeldDisk restores the volume next from s, a held disk that has not been converted yet. The host renames
 // the held file to become the volume again, so the restore needs neither a conversion nor additional space.
-func returnToHeldDisk(tx *store.Tx, next *model.Volume, s *model.Snapshot) error {
+func restoreFromHeldDisk(tx *store.Tx, next *model.Volume, s *model.Snapshot) error {
 	next.Host, next.Renames, next.Made = s.Host, s.Held.File, true
 	next.SnapshotID, next.ImageDigest = "", s.Held.ImageDigest
 	next.Restore, next.Loading = "", false
@@ -152,7 +152,7 @@ func returnToHeldDisk(tx *store.Tx, next *model.Volume, s *model.Snapshot) error
 }
 
 // heldDiskBeingRestored returns the snapshot row of the held disk from which a volume is being restored, or nil.
-func returnedTo(r store.Reader, v *model.Volume) *model.Snapshot {
+func heldDiskBeingRestored(r store.Reader, v *model.Volume) *model.Snapshot {
 	for s := range store.SnapshotsByVolume.All(r, v.ID) {
 		if v.Renames != "" && s.Held.File == v.Renames {
 			return s
@@ -173,7 +173,7 @@ func placeMove(tx *store.Tx, i *model.Instance, request scheduler.Request, polic
 
 	preferred, holds := request, canHoldDisks(tx, x.Home)
 	preferred.Hosts = slices.DeleteFunc(append([]string{}, request.Hosts...), func(host string) bool {
-		isPeer := x.replicaWithout(tx, host) == nil
+		isPeer := x.replicaSurviving(tx, host) == nil
 		return isPeer != holds
 	})
 	if place, why := scheduler.Place(view, preferred); len(place.Assignments) > 0 {

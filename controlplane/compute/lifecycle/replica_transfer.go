@@ -161,7 +161,7 @@ func reportTransfer(tx *store.Tx, next *model.Snapshot, r SnapshotReport) {
 }
 
 // AccountReplicatedGiB returns the total size of an account's replicated volumes in a region.
-func ReplicaGiB(r store.Reader, account, region string) (gib int) {
+func AccountReplicatedGiB(r store.Reader, account, region string) (gib int) {
 	for i := range store.InstancesByAccount.All(r, account) {
 		if i.Region == region {
 			gib += ReplicatedGiB(r, i.ID)

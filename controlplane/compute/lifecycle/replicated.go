@@ -63,12 +63,12 @@ func (x Replicated) RecoveryPoint(r store.Reader) Replica {
 	// A stopped instance moves one volume at a time. A volume whose data is still on the previous host would survive
 	// the loss of x.Home, the new host, so the replica need not contain it.
 	x.Volumes = slices.DeleteFunc(slices.Clone(x.Volumes), func(v *model.Volume) bool { return v.From != "" && v.From != x.Home.ID })
-	return x.replicaWithout(r, x.Home.ID)
+	return x.replicaSurviving(r, x.Home.ID)
 }
 
-// replicaWithout returns the newest replica that contains all of the resource's volumes and would survive the loss of a
+// replicaSurviving returns the newest replica that contains all of the resource's volumes and would survive the loss of a
 // host, or nil.
-func (x Replicated) replicaWithout(r store.Reader, host string) Replica {
+func (x Replicated) replicaSurviving(r store.Reader, host string) Replica {
 	all := Replicas(r, x.ID)
 	if len(all) == 0 {
 		return nil
@@ -86,7 +86,7 @@ func (x Replicated) replicaWithout(r store.Reader, host string) Replica {
 }
 
 // StorePlan stores the resource's replication plan, and whether its replica is overdue.
-func (x Replicated) Record(tx *store.Tx, late bool, plan model.ReplicaPlan) error {
+func (x Replicated) StorePlan(tx *store.Tx, late bool, plan model.ReplicaPlan) error {
 	if f := store.FileSystems.Get(tx, x.ID); f != nil && (f.ReplicaLate != late || f.ReplicaPlan != plan) {
 		next := *f
 		next.ReplicaLate, next.ReplicaPlan = late, plan

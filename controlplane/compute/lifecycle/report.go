@@ -68,7 +68,7 @@ func ReportBoot(tx *store.Tx, host string, st BootReport) error {
 		return err
 	}
 	// Free the guest's physical devices only now, so that a restart in reportBoot can take them over first.
-	return firstError(releaseFailedMoves(tx, host, st), freeDevices(tx, host, st))
+	return firstError(releaseFailedMoves(tx, host, st), releaseDevices(tx, host, st))
 }
 
 // releaseFailedMoves marks the boots of earlier failed migrations to a host as released (cleaned up), once that host
@@ -204,19 +204,19 @@ func endCurrentBoot(tx *store.Tx, i *model.Instance, before, b *model.Boot) erro
 		if err := firstError(finishPendingAttachments(tx, i.ID, true), abortMigration(tx, b, "the guest exited: "+string(b.Cause)), advanceRootTask(tx, i.ID)); err != nil {
 			return err
 		}
-		return restart(tx, i.ID, b, next)
+		return createRestartBoot(tx, i.ID, b, next)
 	}
 
 	if hasMoved || b.Cause == model.EndFenced || b.Elsewhere {
 		if err := releaseUsage(tx, b); err != nil { // keep the public addresses for the next boot
 			return err
 		}
-	} else if err := release(tx, i, b); err != nil {
+	} else if err := releaseCapacityAndAddresses(tx, i, b); err != nil {
 		return err
 	}
 
 	if hasMoved {
-		return forgetBoots(tx, store.Instances.Get(tx, i.ID))
+		return deleteOldBoots(tx, store.Instances.Get(tx, i.ID))
 	}
 	if err := finishRootTask(tx, i.ID); err != nil {
 		return err
@@ -342,7 +342,7 @@ func clip(s string) string {
 
 // releaseCapacityAndAddresses frees the resources of a boot whose guest has ended: the host's capacity and the
 // auto-assigned public addresses.
-func release(tx *store.Tx, i *model.Instance, b *model.Boot) error {
+func releaseCapacityAndAddresses(tx *store.Tx, i *model.Instance, b *model.Boot) error {
 	return firstError(releaseCapacity(tx, i, b), releaseAddresses(tx, i))
 }
 

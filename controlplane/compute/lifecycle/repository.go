@@ -103,10 +103,10 @@ func markUnreachableIn(tx *store.Tx, concerned func(repository string) bool) err
 		switch {
 		case !concerned(s.Repository):
 			continue
-		case exists[s.Repository] && strings.HasPrefix(s.Damage, unreachablePrefix+noHostHasIt):
+		case exists[s.Repository] && strings.HasPrefix(s.Damage, unreachablePrefix+noHostReason):
 			next.Damage = ""
 		case !exists[s.Repository] && s.Usable():
-			next.Damage = unreachablePrefix + noHostHasIt
+			next.Damage = unreachablePrefix + noHostReason
 		default:
 			continue
 		}
@@ -118,7 +118,7 @@ func markUnreachableIn(tx *store.Tx, concerned func(repository string) bool) err
 }
 
 // noHostReason follows unreachablePrefix in the Damage message if no host has the repository.
-const noHostHasIt = "no host has it any more"
+const noHostReason = "no host has it any more"
 
 // supportsPeerStorage reports whether a host can exchange volumes and snapshots with other hosts over the network.
 func supportsPeerStorage(h *model.Host) bool {
@@ -126,7 +126,7 @@ func supportsPeerStorage(h *model.Host) bool {
 }
 
 // HostServing returns a host that serves a snapshot's repository to other hosts, or nil. The host may be down.
-func PeerWith(r store.Reader, s *model.Snapshot) *model.Host {
+func HostServing(r store.Reader, s *model.Snapshot) *model.Host {
 	serves := func(h *model.Host) bool { return supportsPeerStorage(h) && h.Mounts(s.Repository) }
 	if h := store.Hosts.Get(r, s.Host); serves(h) {
 		return h
@@ -148,7 +148,7 @@ func CanRead(r store.Reader, s *model.Snapshot, h *model.Host) bool {
 	if !supportsPeerStorage(h) {
 		return false
 	}
-	peer := PeerWith(r, s)
+	peer := HostServing(r, s)
 	return peer != nil && peer.Up
 }
 

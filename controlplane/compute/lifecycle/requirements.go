@@ -12,7 +12,7 @@ import (
 // stored them (schema 16). The key is the image's description. It lists only requirements without which a guest cannot
 // work, so that an upgrade of Mica rejects no launch that worked before. The Debian entries are its "genericcloud"
 // images, whose kernel lacks most hardware drivers.
-var earlierImports = map[string]string{
+var legacyImageRequirements = map[string]string{
 	"Debian 12 (bookworm) from cloud.debian.org": "usb-drivers=none gpu-drivers=optional",
 	"Debian 13 (trixie) from cloud.debian.org":   "usb-drivers=none gpu-drivers=optional",
 	"Rocky Linux 10 from dl.rockylinux.org":      "cpu=x86-64-v3",
@@ -29,7 +29,7 @@ func ImageRequirements(i *model.Image) requirements.Set {
 	if i == nil {
 		return requirements.Set{}
 	}
-	return forArch(i.Arch, requirements.Merge(cmp.Or(i.Requirements, earlierImports[i.Description]), i.Tags[model.TagRequirements]))
+	return forArch(i.Arch, requirements.Merge(cmp.Or(i.Requirements, legacyImageRequirements[i.Description]), i.Tags[model.TagRequirements]))
 }
 
 // Requirements returns what an instance's operating system needs from its host and its virtual hardware.
@@ -59,7 +59,7 @@ func CPUModelFor(h *model.Host, nested string, level int) model.CPUModel {
 
 // oldModelLevels maps each of libvirt's 64-bit CPU models that is older than x86-64-v3 to its level. The key is the
 // model's name up to the first dash.
-var oldModels = map[string]int{
+var oldModelLevels = map[string]int{
 	"qemu64": 1, "kvm64": 1, "cpu64": 1, "core2duo": 1, "Conroe": 1, "Penryn": 1, "athlon": 1, "phenom": 1,
 	"Opteron_G1": 1, "Opteron_G2": 1, "Opteron_G3": 1,
 	"Nehalem": 2, "Westmere": 2, "SandyBridge": 2, "IvyBridge": 2, "Opteron_G4": 2, "Opteron_G5": 2,
@@ -71,5 +71,5 @@ var oldModels = map[string]int{
 // unless it is known to be older.
 func levelOfModel(m model.CPUModel) int {
 	family, _, _ := strings.Cut(m.Name, "-")
-	return max(m.Features.X86Level(), cmp.Or(oldModels[family], 3))
+	return max(m.Features.X86Level(), cmp.Or(oldModelLevels[family], 3))
 }

@@ -37,7 +37,7 @@ func shouldReschedule(tx *store.Tx, i *model.Instance, b *model.Boot) bool {
 
 	on := hostsWithVolume(tx, i, b)
 	for h := range store.HostsByZone.All(tx, store.Key(i.Region, i.Zone)) {
-		if h.ID != b.Host && !tried(b.Attempts, h.ID) && (on == nil || slices.Contains(on, h.ID)) {
+		if h.ID != b.Host && !wasTried(b.Attempts, h.ID) && (on == nil || slices.Contains(on, h.ID)) {
 			return true
 		}
 	}
@@ -45,7 +45,7 @@ func shouldReschedule(tx *store.Tx, i *model.Instance, b *model.Boot) bool {
 }
 
 // wasTried reports whether one of the attempts was made on a host.
-func tried(all []model.Attempt, host string) bool {
+func wasTried(all []model.Attempt, host string) bool {
 	return slices.ContainsFunc(all, func(a model.Attempt) bool { return a.Host == host })
 }
 
@@ -103,7 +103,7 @@ func Reschedule(tx *store.Tx, id string, policy scheduler.Policy) error {
 		assignment.Reservation = r.ID
 	}
 	assignment.Why = fmt.Sprintf("%s could not start it (%s); %s", old.Host, old.Reason.Message, assignment.Why)
-	if err := moveVolumes(tx, i, assignment.Host); err != nil {
+	if err := setVolumesHost(tx, i, assignment.Host); err != nil {
 		return err
 	}
 
@@ -148,7 +148,7 @@ func rescheduleRequest(tx *store.Tx, i *model.Instance, old *model.Boot, attempt
 }
 
 // setVolumesHost records that an instance's volumes are now on the given host. It copies no data.
-func moveVolumes(tx *store.Tx, i *model.Instance, host string) error {
+func setVolumesHost(tx *store.Tx, i *model.Instance, host string) error {
 	for v := range store.VolumesByInstance.All(tx, i.ID) {
 		next := *v
 		next.Host = host

@@ -199,12 +199,12 @@ func TestFailingHost(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := several(t, nil)
 		trust := func() scheduler.LaunchHealth {
-			return trustIn(w.view(), store.Hosts.Get(w.view(), "host-1"))
+			return launchHealthOf(w.view(), store.Hosts.Get(w.view(), "host-1"))
 		}
 		wait := func(d time.Duration) {
 			t.Helper()
 			time.Sleep(d - time.Second)
-			retry := func() { w.update(func(tx *store.Tx) error { return Retry(tx, "host-1") }) }
+			retry := func() { w.update(func(tx *store.Tx) error { return AllowTrialLaunch(tx, "host-1") }) }
 			retry()
 			if trust() != scheduler.Failing {
 				t.Fatalf("tried again before %v", d)

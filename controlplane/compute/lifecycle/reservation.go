@@ -22,7 +22,7 @@ func AddSlots(tx *store.Tx, id string, on ...string) error {
 	row.Slots = row.CloneSlots()
 	for _, host := range on {
 		row.Slots[host]++
-		if err := reserve(tx, &row, host, 1); err != nil {
+		if err := addReservedUsage(tx, &row, host, 1); err != nil {
 			return err
 		}
 	}
@@ -36,7 +36,7 @@ func DropSlots(tx *store.Tx, id string, n int) (dropped int, err error) {
 	row.Slots = row.CloneSlots()
 	for _, host := range slotHosts(tx, &row) {
 		for ; row.Slots[host] > 0 && dropped < n; dropped++ {
-			if err := reserve(tx, &row, host, -1); err != nil {
+			if err := addReservedUsage(tx, &row, host, -1); err != nil {
 				return dropped, err
 			}
 			row.Slots[host]--
@@ -64,7 +64,7 @@ func availabilityRank(r store.Reader, host string) int {
 }
 
 // addReservedUsage counts n more slots of a reservation in a host's used capacity. A negative n frees slots.
-func reserve(tx *store.Tx, r *model.CapacityReservation, host string, n int) error {
+func addReservedUsage(tx *store.Tx, r *model.CapacityReservation, host string, n int) error {
 	u := usage(tx, host)
 	u.Reserved += n
 	u.ReservedVCPUs += n * r.VCPUs
@@ -98,7 +98,7 @@ func takeSlot(tx *store.Tx, id, host string) error {
 	}
 
 	row.Used++
-	if err := reserve(tx, &row, host, -1); err != nil {
+	if err := addReservedUsage(tx, &row, host, -1); err != nil {
 		return err
 	}
 	return store.CapacityReservations.Put(tx, &row)
@@ -116,7 +116,7 @@ func returnSlot(tx *store.Tx, id, host string) error {
 	if row.State == model.ReservationActive && row.Used+row.Available() < row.Total && store.Hosts.Get(tx, host) != nil {
 		row.Slots = row.CloneSlots()
 		row.Slots[host]++
-		if err := reserve(tx, &row, host, 1); err != nil {
+		if err := addReservedUsage(tx, &row, host, 1); err != nil {
 			return err
 		}
 	}

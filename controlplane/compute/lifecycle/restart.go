@@ -84,7 +84,7 @@ func lacksFile(r store.Reader, instance string) bool {
 
 // createRestartBoot creates an instance's next boot on the host where the previous boot ended. The new boot takes over
 // the previous boot's resources, so it needs no free capacity on the host.
-func restart(tx *store.Tx, id string, old *model.Boot, r model.Restart) error {
+func createRestartBoot(tx *store.Tx, id string, old *model.Boot, r model.Restart) error {
 	next := *store.Instances.Get(tx, id)
 	next.Epoch = next.NextEpoch()
 	if err := store.Instances.Put(tx, &next); err != nil {
@@ -110,7 +110,7 @@ func restart(tx *store.Tx, id string, old *model.Boot, r model.Restart) error {
 	if err := firstError(store.Boots.Put(tx, b), bringVolumes(tx, id, b.Host)); err != nil {
 		return err
 	}
-	return forgetBoots(tx, &next)
+	return deleteOldBoots(tx, &next)
 }
 
 // earliestStart returns the time at which a queued boot may start. Zero means that it must wait for other boots or for

@@ -17,7 +17,7 @@ import (
 // servers run, they place instances and volumes on new hosts as the hosts join. No step terminates an instance.
 
 // awaitsHostReason is the message that users see while a restored instance waits for a host.
-const awaitsHost = "Server.Restoring: waiting for a host that reaches the backups"
+const awaitsHostReason = "Server.Restoring: waiting for a host that reaches the backups"
 
 // CheckVolumeUsable returns an error if a volume's file is missing, or if a restore has not yet removed the volume's
 // earlier content.
@@ -59,7 +59,7 @@ func LoseGuest(tx *store.Tx, id, stop string) error {
 		dropMemory(&next, "The saved memory is not in the backup")
 	}
 	if runs && stop == "" {
-		next.Transition = awaitsHost
+		next.Transition = awaitsHostReason
 	} else if runs {
 		next.Desired, next.DesiredAt, next.Reason = model.WantStopped, tx.Now(), model.ReasonFor("Server.Restored", clip(stop))
 		next.Transition = next.Reason.Code

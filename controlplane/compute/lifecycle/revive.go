@@ -35,7 +35,7 @@ func Revive(tx *store.Tx, host string, items []copies.Item, policy scheduler.Pol
 		case copies.Instance:
 			i := store.Instances.Get(tx, item.ID)
 			if i.Memory != "" {
-				items[n].Note = losesMemory
+				items[n].Note = noteMemoryLost
 			}
 			err = endWithoutDisk(tx, i, host)
 		case copies.Volume, copies.FileSystem:
@@ -128,7 +128,7 @@ func reviveVolume(tx *store.Tx, v *model.Volume, s *model.Snapshot, step model.V
 		next.State, next.Arriving, next.Attachment = model.VolumeInUse, false, ids.New(ids.VolumeAttach)
 	}
 	if s.IsHeld() {
-		return returnToHeldDisk(tx, &next, s)
+		return restoreFromHeldDisk(tx, &next, s)
 	}
 	return store.Volumes.Put(tx, &next)
 }
@@ -209,7 +209,7 @@ func startRevived(tx *store.Tx, i *model.Instance, old *model.Boot, assigned sch
 	assigned.Why = fmt.Sprintf("restored from its last snapshot because %s was lost: %s", old.Host, assigned.Why)
 	next := *i
 	next.Epoch = next.NextEpoch()
-	if next.Transition == awaitsHost {
+	if next.Transition == awaitsHostReason {
 		next.Transition = ""
 	}
 	if err := store.Instances.Put(tx, &next); err != nil {

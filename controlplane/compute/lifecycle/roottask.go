@@ -34,14 +34,14 @@ func ReplaceRootWith(tx *store.Tx, t model.RootTask, volume string) (*model.Root
 		}
 	}
 	t.New, t.Created, t.State = volume, tx.Now(), model.RootTaskInProgress
-	return &t, firstError(store.RootTasks.Put(tx, &t), forgetRootTasks(tx, t.Instance))
+	return &t, firstError(store.RootTasks.Put(tx, &t), deleteOldRootTasks(tx, t.Instance))
 }
 
 // maxRootTasksKept is how many replacements of one instance are remembered.
 const maxRootTasksKept = 20
 
 // deleteOldRootTasks deletes all but the newest maxRootTasksKept replacement tasks of an instance.
-func forgetRootTasks(tx *store.Tx, instance string) error {
+func deleteOldRootTasks(tx *store.Tx, instance string) error {
 	all := slices.SortedFunc(store.RootTasksByInstance.All(tx, instance), func(x, y *model.RootTask) int { return y.Created.Compare(x.Created) })
 	for _, t := range all[min(len(all), maxRootTasksKept):] {
 		if err := store.RootTasks.Delete(tx, t.ID); err != nil {

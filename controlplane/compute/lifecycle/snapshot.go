@@ -298,7 +298,7 @@ func reassignPendingSnapshots(tx *store.Tx, v *model.Volume, host string) error 
 
 // abandonHostSnapshots handles the snapshot work of a lost or removed host. The snapshots that it was creating fail,
 // unless another host can continue their upload or import. Another host takes over its deletions.
-func loseSnapshots(tx *store.Tx, host string) error {
+func abandonHostSnapshots(tx *store.Tx, host string) error {
 	if err := reassignTransfers(tx, host); err != nil {
 		return err
 	}

@@ -14,7 +14,7 @@ import (
 // the source, unless it is encrypted differently or goes to another region's repository (snapshot storage). The caller
 // must have filled in s with its account and region, its encryption, and the details that the user supplied.
 func CopySnapshot(tx *store.Tx, of *model.Snapshot, s model.Snapshot) (*model.Snapshot, error) {
-	h := copier(tx, of, s.Region)
+	h := chooseCopyHost(tx, of, s.Region)
 	if h == nil {
 		return nil, fmt.Errorf("%w for the snapshot %s: no host that is up can copy it to %s", ErrNoRepository, of.ID, s.Region)
 	}
@@ -37,7 +37,7 @@ func CopySnapshot(tx *store.Tx, of *model.Snapshot, s model.Snapshot) (*model.Sn
 // chooseCopyHost returns the host that is to copy a snapshot to a region, or nil. For a copy to another region, it
 // chooses the host with the most free space there. It chooses a host that can access the source's repository if the
 // copy stays in its region, or if all hosts of the destination run a release too old to read a remote repository.
-func copier(r store.Reader, of *model.Snapshot, region string) (best *model.Host) {
+func chooseCopyHost(r store.Reader, of *model.Snapshot, region string) (best *model.Host) {
 	hasHosts := false
 	for h := range store.Hosts.List(r) {
 		if region == of.Region || h.Region != region || h.PeerCopies == "" {

@@ -15,7 +15,7 @@ const (
 )
 
 // SnapshotSharingState returns the value of "block public access for snapshots" for an account in a region.
-func SharingBlocked(r store.Reader, of model.Owned) string {
+func SnapshotSharingState(r store.Reader, of model.Owned) string {
 	if a := store.Accounts.Get(r, of.Account); a != nil {
 		return cmp.Or(a.SnapshotSharing[of.Region], SharingUnblocked)
 	}
@@ -30,5 +30,5 @@ func MayUse(r store.Reader, s *model.Snapshot, account, region string) bool {
 	if s.Region != region || s.Bin.Holds() {
 		return false
 	}
-	return slices.Contains(s.Users, account) || (s.Public && SharingBlocked(r, s.Owned) != SharingBlockedAll)
+	return slices.Contains(s.Users, account) || (s.Public && SnapshotSharingState(r, s.Owned) != SharingBlockedAll)
 }

@@ -15,7 +15,7 @@ import (
 // model.Boot is one run of a guest on a host.
 
 // SpotNoticePeriod is the time between a Spot instance's interruption notice and its interruption.
-const SpotNotice = 2 * time.Minute
+const SpotNoticePeriod = 2 * time.Minute
 
 // The reasons for a Spot interruption: the capacity is needed, or the Spot price has exceeded the user's maximum. Each
 // is the suffix of the Spot request's status code.
@@ -129,7 +129,7 @@ func GiveNotice(tx *store.Tx, instance, why string) error {
 	if !i.Spot.Ends.IsZero() {
 		return nil
 	}
-	i.Spot.Ends, i.Spot.Why = tx.Now().Add(SpotNotice), why
+	i.Spot.Ends, i.Spot.Why = tx.Now().Add(SpotNoticePeriod), why
 	return firstError(store.Instances.Put(tx, &i), MarkAtRisk(tx, instance))
 }
 
@@ -211,7 +211,7 @@ func Reclaim(tx *store.Tx, policy scheduler.Policy, i *model.Instance) error {
 // interrupted to make room for it.
 func awaitsSpotInterruption(r store.Reader, b *model.Boot) bool {
 	for o := range store.BootsBySpot.All(r, b.Host) {
-		if i := store.Instances.Get(r, o.Instance); i != nil && isSpotEnding(r, o) && !i.Spot.Ends.After(b.Created.Add(SpotNotice)) {
+		if i := store.Instances.Get(r, o.Instance); i != nil && isSpotEnding(r, o) && !i.Spot.Ends.After(b.Created.Add(SpotNoticePeriod)) {
 			return true
 		}
 	}

@@ -10,7 +10,7 @@ import (
 // RecordStray stores a stray guest as its host reports it. A stray guest runs on a host although the cluster's database
 // does not assign it there, for example after the database was restored from a backup. Its vCPUs and memory count as
 // used even if that overcommits the host, because the guest is already using them.
-func KeepStray(tx *store.Tx, s *model.Stray) error {
+func RecordStray(tx *store.Tx, s *model.Stray) error {
 	next, old := *s, store.Strays.Get(tx, s.ID)
 	next.Since = tx.Now()
 	if old != nil {

@@ -29,14 +29,14 @@ func TestStrays(t *testing.T) {
 		}
 	}
 	for range 2 {
-		w.update(func(tx *store.Tx) error { return KeepStray(tx, s) })
+		w.update(func(tx *store.Tx) error { return RecordStray(tx, s) })
 		holds(1, 1024, false)
 	}
 	ended := *s
 	ended.Phase = model.PhaseReleased
-	w.update(func(tx *store.Tx) error { return KeepStray(tx, &ended) })
+	w.update(func(tx *store.Tx) error { return RecordStray(tx, &ended) })
 	holds(0, 0, false) // it can still be adopted with its address
-	w.update(func(tx *store.Tx) error { return KeepStray(tx, s) })
+	w.update(func(tx *store.Tx) error { return RecordStray(tx, s) })
 
 	adoption := func() *Adoption {
 		return &Adoption{

@@ -47,27 +47,27 @@ type situation struct {
 func (s situation) alive() bool { return s.b != nil && s.b.Phase < model.PhaseEnded }
 
 // immediateRules are the transitions that apply at once, without a deadline. The first rule that matches applies.
-var rules = []struct {
+var immediateRules = []struct {
 	when func(situation) bool // the condition
 	then nextAction           // the action to take if the condition holds
 }{
 	{func(s situation) bool {
 		return s.i.Effective() == model.WantTerminated && !s.alive() && s.i.Terminated.IsZero()
 	}, releaseTerminated},
-	{func(s situation) bool { return s.ended() && s.b.Cause == model.EndPoweroff }, handleGuestShutdown},
+	{func(s situation) bool { return s.endedUnexpectedly() && s.b.Cause == model.EndPoweroff }, handleGuestShutdown},
 	{func(s situation) bool {
-		return s.ended() && (s.b.Cause == model.EndFenced || s.b.Cause == model.EndRestored)
+		return s.endedUnexpectedly() && (s.b.Cause == model.EndFenced || s.b.Cause == model.EndRestored)
 	}, awaitRecovery},
-	{func(s situation) bool { return s.ended() && s.b.Elsewhere }, awaitReschedule},
-	{func(s situation) bool { return s.ended() && s.b.Cause == model.EndFailed }, handleStartFailure},
-	{func(s situation) bool { return s.ended() }, handleCrash},
+	{func(s situation) bool { return s.endedUnexpectedly() && s.b.Elsewhere }, awaitReschedule},
+	{func(s situation) bool { return s.endedUnexpectedly() && s.b.Cause == model.EndFailed }, handleStartFailure},
+	{func(s situation) bool { return s.endedUnexpectedly() }, handleCrash},
 	{func(s situation) bool {
 		return s.i.Effective() == model.WantRunning && s.b != nil && s.b.Phase < model.PhaseRunning && s.b.Reason.Code != ""
 	}, handleStartFailure},
 }
 
 // endedUnexpectedly reports whether the guest has ended although the instance should be running.
-func (s situation) ended() bool {
+func (s situation) endedUnexpectedly() bool {
 	return s.i.Effective() == model.WantRunning && s.b != nil && !s.alive()
 }
 
@@ -141,7 +141,7 @@ func unresponsiveReason(b *model.Boot) string {
 // decide returns the action to take for an instance now. If there is no action, due is the time at which to check
 // again, or zero if no deadline is ahead.
 func decide(s situation, now time.Time) (v nextAction, due time.Time) {
-	for _, r := range rules {
+	for _, r := range immediateRules {
 		if r.when(s) {
 			return r.then, now
 		}

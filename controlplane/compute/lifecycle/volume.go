@@ -43,9 +43,9 @@ func ReportVolume(tx *store.Tx, host string, r VolumeReport) error {
 	case v == nil:
 		return nil
 	case r.State == VolumeDeleted && slices.Contains(v.Hosts(), host):
-		return fileDeleted(tx, v, host)
+		return handleDeletedFile(tx, v, host)
 	case r.Missing && v.Holder() == host:
-		return fileMissing(tx, v, r.Impaired)
+		return handleMissingFile(tx, v, r.Impaired)
 	case v.Host != host && takesPartInMove(tx, v, host):
 		return fmt.Errorf("volume %s: %w; it belongs to %s", r.ID, ErrVolumeMoves, v.Host)
 	case v.Host != host:
@@ -56,7 +56,7 @@ func ReportVolume(tx *store.Tx, host string, r VolumeReport) error {
 	next.Fault, next.Missing = clip(r.Impaired), v.Missing && r.State != VolumeCreated
 	switch arrives := v.From != ""; {
 	case r.State == VolumeFailed:
-		if failed, err := failBoot(tx, v, r.Message); failed || err != nil {
+		if failed, err := failStart(tx, v, r.Message); failed || err != nil {
 			return err
 		}
 		next.Fault = clip(r.Message)
@@ -120,7 +120,7 @@ func takesPartInMove(r store.Reader, v *model.Volume, host string) bool {
 
 // handleMissingFile records that the host that should have a volume's data cannot find the file. If the file was being
 // copied to another host, the copy is abandoned.
-func fileMissing(tx *store.Tx, v *model.Volume, message string) error {
+func handleMissingFile(tx *store.Tx, v *model.Volume, message string) error {
 	if v.State == model.VolumeDeleting || !copies.Written(tx, v) { // an outdated report: the volume was deleted or restored since
 		return nil
 	}
@@ -142,7 +142,7 @@ func fileMissing(tx *store.Tx, v *model.Volume, message string) error {
 	if err := putVolume(tx, v, &next); err != nil {
 		return err
 	}
-	_, err := failBoot(tx, &next, message)
+	_, err := failStart(tx, &next, message)
 	return err
 }
 
@@ -159,7 +159,7 @@ func neverRan(r store.Reader, instance string) bool {
 
 // handleDeletedFile records that a host has deleted its file of a volume. If the volume is being deleted and no other
 // host has a file of it, its row is removed.
-func fileDeleted(tx *store.Tx, v *model.Volume, host string) error {
+func handleDeletedFile(tx *store.Tx, v *model.Volume, host string) error {
 	next := *v
 	next.Leftovers = slices.DeleteFunc(slices.Clone(v.Leftovers), func(h string) bool { return h == host })
 	if v.Host == host && v.State == model.VolumeDeleting {
@@ -181,7 +181,7 @@ func putVolume(tx *store.Tx, old, next *model.Volume) error {
 
 // failStart fails the start of a volume's instance with the given message, if the guest has not run yet. It reports
 // whether it did so.
-func failBoot(tx *store.Tx, v *model.Volume, message string) (bool, error) {
+func failStart(tx *store.Tx, v *model.Volume, message string) (bool, error) {
 	i := store.Instances.Get(tx, v.Instance)
 	if i == nil {
 		return false, nil

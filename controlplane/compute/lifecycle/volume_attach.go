@@ -188,7 +188,7 @@ func CanBring(r store.Reader, v *model.Volume, host string) bool {
 		return true
 	}
 	from, to := store.Hosts.Get(r, v.Host), store.Hosts.Get(r, host)
-	if from == nil || to == nil || !from.Up || from.Migration == "" || !copiesVolumes(from) || (!copiesVolumes(to) && !importsIntoCeph(r, v, to)) || v.Missing || v.Renames != "" || !mayHaveData(v) {
+	if from == nil || to == nil || !from.Up || from.Migration == "" || !canCopyVolumes(from) || (!canCopyVolumes(to) && !importsIntoCeph(r, v, to)) || v.Missing || v.Renames != "" || !mayHaveData(v) {
 		return false
 	}
 
@@ -201,7 +201,7 @@ func CanBring(r store.Reader, v *model.Volume, host string) bool {
 
 // canCopyVolumes reports whether a host can copy volume files to and from other hosts. A host that keeps its volumes in
 // Ceph, a network storage system, has no files to copy.
-func copiesVolumes(h *model.Host) bool {
+func canCopyVolumes(h *model.Host) bool {
 	return h.Disks > 0 && !slices.Contains(h.Features, model.FeatureCeph)
 }
 

@@ -37,7 +37,7 @@ func Request(tx *store.Tx, id string) error {
 	}
 
 	x.Plan.Requested = tx.Now()
-	return x.Record(tx, x.Late, x.Plan)
+	return x.StorePlan(tx, x.Late, x.Plan)
 }
 
 // ChoosePeer sets the host that gets the replicas of an instance or a file system. Mica chooses if peer is nil, or pool is empty.
@@ -55,7 +55,7 @@ func ChoosePeer(tx *store.Tx, id string, peer *model.Host, pool string) error {
 		}
 		x.Plan.Peer, x.Plan.Pool = peer.ID, pool
 	}
-	return x.Record(tx, x.Late, x.Plan)
+	return x.StorePlan(tx, x.Late, x.Plan)
 }
 
 func checkPeer(x lifecycle.Replicated, peer *model.Host, pool string) error {
@@ -124,7 +124,7 @@ func (r *Replicator) overQuota(v store.Reader, x lifecycle.Replicated) string {
 		return ""
 	}
 
-	used := lifecycle.ReplicaGiB(v, x.Account, x.Region)
+	used := lifecycle.AccountReplicatedGiB(v, x.Account, x.Region)
 	if used+added <= limit {
 		return ""
 	}

@@ -328,8 +328,8 @@ func TestTheQuotaStopsOnlyNewReplicas(t *testing.T) {
 		w.replicate(0)
 		grant(1)
 		w.replicate(5 * time.Minute)
-		if lifecycle.ReplicaGiB(w.db.Stale(), "1", "r") != 2 || w.status().Problem != "" {
-			w.Errorf("%d GiB are used: %+v", lifecycle.ReplicaGiB(w.db.Stale(), "1", "r"), w.status())
+		if lifecycle.AccountReplicatedGiB(w.db.Stale(), "1", "r") != 2 || w.status().Problem != "" {
+			w.Errorf("%d GiB are used: %+v", lifecycle.AccountReplicatedGiB(w.db.Stale(), "1", "r"), w.status())
 		}
 	})
 }

@@ -36,7 +36,7 @@ func (s step) apply(tx *store.Tx, x lifecycle.Replicated) error {
 
 	plan := x.Plan
 	plan.OverQuota = s.overQuota
-	if err := x.Record(tx, s.late, plan); err != nil || s.begin == nil {
+	if err := x.StorePlan(tx, s.late, plan); err != nil || s.begin == nil {
 		return err
 	}
 	return lifecycle.BeginReplica(tx, x, *s.begin)

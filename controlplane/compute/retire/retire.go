@@ -25,14 +25,14 @@ import (
 )
 
 // Begin drains a host, and has the loop move everything else. Uncordoning the host ends that.
-func Begin(tx *store.Tx, id string, policy scheduler.Policy) (lifecycle.Evacuated, error) {
+func Begin(tx *store.Tx, id string, policy scheduler.Policy) (lifecycle.EvacuationResult, error) {
 	if !tx.Knows(schema.Copies) {
-		return lifecycle.Evacuated{}, store.ErrUpgrading
+		return lifecycle.EvacuationResult{}, store.ErrUpgrading
 	}
 	h := *store.Hosts.Get(tx, id)
 	h.Retiring = true
 	if err := store.Hosts.Put(tx, &h); err != nil {
-		return lifecycle.Evacuated{}, err
+		return lifecycle.EvacuationResult{}, err
 	}
 	return lifecycle.Evacuate(tx, id, policy)
 }

@@ -90,7 +90,7 @@ func readmitHosts(tx *store.Tx, s model.TunnelEncryption) error {
 		return nil
 	}
 	for _, h := range slices.Collect(store.Hosts.List(tx)) {
-		if h.Unready == lifecycle.CannotEncrypt {
+		if h.Unready == lifecycle.UnreadyNoTunnelKey {
 			next := *h
 			next.Unready = ""
 			if err := store.Hosts.Put(tx, &next); err != nil {

@@ -194,6 +194,6 @@ func (a *API) tryImportImage(c *action.Call, in *gen.ImportImageRequest) error {
 	if err != nil || plan.disk.Upload == "" {
 		return err
 	}
-	_, err = lifecycle.Importer(c, c.Region, &plan.disk)
+	_, err = lifecycle.ChooseImportHost(c, c.Region, &plan.disk)
 	return cmp.Or(a.moreImageTasks(c), a.moreSnapshots(c, leastImportGiB), importError(err))
 }

@@ -193,7 +193,7 @@ func (a *API) toInstance(i *instanceRow) *gen.Instance {
 			}
 		}
 		if eni.LAN != "" {
-			out.OutpostArn = new(i.outpost())
+			out.OutpostArn = new(i.outpostARN())
 		}
 		out.NetworkInterfaces = append(out.NetworkInterfaces, shown)
 	}

@@ -140,7 +140,7 @@ func oldForm(in *gen.ModifyInstanceAttributeRequest) error {
 	case "instanceInitiatedShutdownBehavior":
 		in.InstanceInitiatedShutdownBehavior = text
 	case "userData":
-		raw, e := userData(in.Value)
+		raw, e := decodeUserData(in.Value)
 		in.UserData, err = &gen.SecureBlobAttributeValue{Value: raw}, e
 	case "disableApiTermination":
 		in.DisableApiTermination, err = flag()

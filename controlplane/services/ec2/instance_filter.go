@@ -93,7 +93,7 @@ func instanceFields() map[string]instanceField {
 		"instance.group-name": groupNames,
 		"ip-address":          ofPrimary(func(e *model.Interface) []string { return resource.AddrValue(e.PublicIP) }),
 		"ipv6-address":        ofPrimary(func(e *model.Interface) []string { return kit.Map(e.IPv6Addrs(), netip.Addr.String) }),
-		"outpost-arn":         func(i *instanceRow) []string { return resource.StringValue(i.outpost()) },
+		"outpost-arn":         func(i *instanceRow) []string { return resource.StringValue(i.outpostARN()) },
 		"private-dns-name":    func(i *instanceRow) []string { return resource.StringValue(instanceName(i)) },
 		"private-ip-address":  ofPrimary(func(e *model.Interface) []string { return resource.AddrValue(e.IPv4()) }),
 		"source-dest-check":   ofPrimary(func(e *model.Interface) []string { return resource.BoolValue(e.SourceDestCheck) }),

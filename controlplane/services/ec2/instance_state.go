@@ -116,7 +116,7 @@ func (a *API) start(c *action.Call, i *model.Instance) error {
 	}
 	next := *i
 	next.Store, next.CPU = instanceType.Store, instanceType.fitCPU(i.CPU)
-	if err := a.devicesToStart(c, &next, instanceType); err != nil {
+	if err := a.setDevicesForStart(c, &next, instanceType); err != nil {
 		return err
 	}
 	if err := checkDrivers(c, lifecycle.Requirements(i), instanceType, next.Devices); err != nil {

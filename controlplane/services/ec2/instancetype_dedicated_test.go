@@ -120,7 +120,7 @@ func TestDedicatedCoresNeedNoSharedCapacity(t *testing.T) {
 			}
 		}
 		for _, h := range slices.Collect(store.Hosts.List(tx)) {
-			if err := lifecycle.Index(tx, scheduler.Policy{}, h.ID); err != nil {
+			if err := lifecycle.UpdateIndex(tx, scheduler.Policy{}, h.ID); err != nil {
 				return err
 			}
 		}
@@ -133,7 +133,7 @@ func TestAStrayGuestKeepsItsCores(t *testing.T) {
 	c := dedicatedCloud(t)
 	c.dedicate("host-a1", "2,6 3,7")
 	c.update(func(tx *store.Tx) error {
-		return lifecycle.KeepStray(tx, &model.Stray{
+		return lifecycle.RecordStray(tx, &model.Stray{
 			ID: "host-a1/i-1", Host: "host-a1", Instance: "i-1", Phase: model.PhaseRunning, VCPUs: 2, MemoryMiB: 1024,
 			Pinning: model.Pinning{VCPUs: []int{2, 6}, PageKiB: 2048},
 		})
@@ -159,7 +159,7 @@ func TestDedicatedGuestsGetNewCores(t *testing.T) {
 
 	c.host("host-a2", zoneA, 64, 65536)
 	c.dedicate("host-a2", "", "10-11")
-	var drained lifecycle.Evacuated
+	var drained lifecycle.EvacuationResult
 	drain := func(tx *store.Tx) (err error) {
 		drained, err = lifecycle.Evacuate(tx, "host-a1", scheduler.Policy{})
 		return err

@@ -141,7 +141,7 @@ func (a *API) launchAt(c *action.Call, l *launch, place scheduler.Placement) (*g
 	}
 
 	c.Made = res.ID
-	return a.reservation(c, res.ID), nil
+	return a.describeReservation(c, res.ID), nil
 }
 
 // sortedInstanceIDs returns n new instance IDs in ascending order. Listings are sorted by ID, so they then show the
@@ -176,14 +176,14 @@ func (l *launch) minStoredBytes() int {
 func (a *API) replayRun(c *action.Call, reservation string) (*gen.Reservation, error) {
 	for i := range store.InstancesByReservation.All(c, reservation) {
 		if i.Effective() != model.WantTerminated {
-			return a.reservation(c, reservation), nil
+			return a.describeReservation(c, reservation), nil
 		}
 	}
 	return nil, apierr.New("IdempotentInstanceTerminated", "The client token you have provided is associated with a terminated instance. Please use a different client token.")
 }
 
 // describeReservation returns the API description of a reservation: the instances that one request launched.
-func (a *API) reservation(c *action.Call, reservation string) *gen.Reservation {
+func (a *API) describeReservation(c *action.Call, reservation string) *gen.Reservation {
 	res := &gen.Reservation{ReservationId: &reservation, OwnerId: &c.Account, Groups: []*gen.GroupIdentifier{}, Instances: []*gen.Instance{}}
 	for i := range store.InstancesByReservation.All(c, reservation) {
 		launched := a.toInstance(newInstanceRow(c, i))
@@ -246,7 +246,7 @@ func (a *API) resolve(c *action.Call, in *gen.RunInstancesRequest) (*launch, err
 	if l.profile, err = askedProfile(c, c.Account, in.IamInstanceProfile); err != nil {
 		return nil, err
 	}
-	if l.userData, err = userData(in.UserData); err != nil {
+	if l.userData, err = decodeUserData(in.UserData); err != nil {
 		return nil, err
 	}
 
@@ -325,7 +325,7 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error
 	// also have enough of that.
 	var zones []string
 	for _, z := range l.zones {
-		if l.freeAddresses(c, z) >= least {
+		if l.maxInstancesByAddresses(c, z) >= least {
 			zones = append(zones, z)
 		}
 	}
@@ -346,7 +346,7 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error
 	if err != nil {
 		return scheduler.Placement{}, err
 	}
-	request.Min, request.Max, request.Disks = least, most, l.disks(c)
+	request.Min, request.Max, request.Disks = least, most, l.requiredDisks(c)
 	request.DiskMiB, request.Volumes = l.instanceType.Store.MiB(), l.volumesToPlace()
 	request.Features = (&model.Instance{Platform: l.image.Platform, Hibernation: l.hibernation(), Store: l.instanceType.Store, CPU: l.cpu}).Needs()
 	request.Devices = l.devices
@@ -399,7 +399,7 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error
 		return place, withDeviceAdvice(c, explainSnapshotAccess(noRoom(l.place, l.instanceType.Name, zones, why), able), l.devices, zones)
 	}
 
-	if free := l.freeAddresses(c, place.Zone); len(place.Assignments) > free {
+	if free := l.maxInstancesByAddresses(c, place.Zone); len(place.Assignments) > free {
 		place.Assignments = place.Assignments[:free]
 	}
 	place.Assignments, err = a.paid(c, l, place.Assignments)

@@ -37,7 +37,7 @@ func checkRunInstances(in *gen.RunInstancesRequest) error {
 		return resource.Subnets.Kind.Check(*in.SubnetId)
 	}
 
-	if _, err := userData(in.UserData); err != nil {
+	if _, err := decodeUserData(in.UserData); err != nil {
 		return err
 	}
 	if err := resource.CheckOneOf("instanceInitiatedShutdownBehavior", in.InstanceInitiatedShutdownBehavior, "stop", "terminate"); err != nil {
@@ -78,7 +78,7 @@ func checkCounts(least, most int64) error {
 
 // decodeUserData decodes user data (the script or configuration that a guest reads at startup) from base64, and checks
 // its size.
-func userData(encoded *string) ([]byte, error) {
+func decodeUserData(encoded *string) ([]byte, error) {
 	if ptr.Val(encoded) == "" {
 		return nil, nil
 	}

@@ -43,7 +43,7 @@ func (l *launch) resolveDevices(c *action.Call) (err error) {
 
 // setDevicesForStart sets the devices that a stopped instance needs for its next start, and checks that it may have
 // them.
-func (a *API) devicesToStart(c *action.Call, next *model.Instance, t *InstanceType) (err error) {
+func (a *API) setDevicesForStart(c *action.Call, next *model.Instance, t *InstanceType) (err error) {
 	if next.Devices, err = deviceNeeds(c, t, next.Tags, next.ID); err != nil || len(next.Devices) == 0 {
 		return err
 	}
@@ -102,7 +102,7 @@ func deviceNeeds(c *action.Call, t *InstanceType, tags model.Tags, instance stri
 // checkGranted returns an error unless the operator has granted the device called name to the caller's account, and no
 // other instance has it. d is that device, or nil if there is no such grant.
 func checkGranted(c *action.Call, d *model.Device, name, instance string) error {
-	if d == nil || !inRegion(c, d) {
+	if d == nil || !deviceInRegion(c, d) {
 		return apierr.New("InvalidParameterValue", "The device '%s' in the tag %s is not granted to your account in %s. "+
 			"Ask the operator of this cloud to grant it.", apierr.Clip(name), model.TagDevices, c.Region)
 	}
@@ -120,7 +120,7 @@ func checkGranted(c *action.Call, d *model.Device, name, instance string) error 
 }
 
 // deviceInRegion reports whether a device's host is in the request's region.
-func inRegion(c *action.Call, d *model.Device) bool {
+func deviceInRegion(c *action.Call, d *model.Device) bool {
 	h := store.Hosts.Get(c, d.Host)
 	return h != nil && h.Region == c.Region
 }
@@ -206,7 +206,7 @@ func (a *API) withinDeviceQuota(c *action.Call, t *InstanceType, least, most int
 func grantedDevices(c *action.Call) *gen.AccountAttribute {
 	out := &gen.AccountAttribute{AttributeName: new(model.TagDevices), AttributeValues: []*gen.AccountAttributeValue{}}
 	for d := range store.DevicesByGrant.Prefix(c, store.Key(c.Account, "")) {
-		if inRegion(c, d) {
+		if deviceInRegion(c, d) {
 			out.AttributeValues = append(out.AttributeValues, &gen.AccountAttributeValue{AttributeValue: &d.Class})
 		}
 	}

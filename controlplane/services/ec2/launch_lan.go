@@ -61,12 +61,12 @@ func requireLANsToStart(c *action.Call, i *model.Instance, request *scheduler.Re
 // noLAN is the error for a request that failed because the suitable hosts lack one of its LANs.
 func noLAN(r store.Reader, request scheduler.Request) error {
 	return apierr.New("Unsupported", "The requested configuration is currently not supported: no suitable host in the Availability Zone (%s) "+
-		"has %s. The operator can see why with `mica lan ls`.", strings.Join(request.Zones, ", "), lifecycle.NameLANs(r, request.LANs))
+		"has %s. The operator can see why with `mica lan ls`.", strings.Join(request.Zones, ", "), lifecycle.DescribeLANs(r, request.LANs))
 }
 
 // outpostARN returns the ARN (AWS resource name) of the Outpost of the instance's first interface on a physical LAN, or
 // "". An Outpost is AWS hardware on a customer's premises, and is how the EC2 API shows that an instance is on a LAN.
-func (i *instanceRow) outpost() string {
+func (i *instanceRow) outpostARN() string {
 	for eni := range i.interfaces() {
 		if eni.LAN != "" {
 			return vpc.OutpostOf(i.r, eni)

@@ -43,7 +43,7 @@ func (a *API) resolveNetwork(c *action.Call, l *launch) error {
 		if int(n.index) >= l.instanceType.Interfaces {
 			return apierr.New("InvalidParameterValue", "Device index %d exceeds the limit for %s", n.index, l.instanceType.Name)
 		}
-		if n.addresses() > l.instanceType.Addresses {
+		if n.addressCount() > l.instanceType.Addresses {
 			return vpc.AddressLimitExceeded()
 		}
 		if err := n.resolveIPv6(l, s); err != nil {
@@ -63,7 +63,7 @@ func (a *API) resolveNetwork(c *action.Call, l *launch) error {
 }
 
 // addressCount returns how many private IPv4 addresses the interface has or will have.
-func (n nic) addresses() int {
+func (n nic) addressCount() int {
 	if n.existing != nil {
 		return len(n.existing.PrivateIPs())
 	}
@@ -161,7 +161,7 @@ func (a *API) chooseZones(c *action.Call, l *launch) error {
 
 // maxInstancesByAddresses returns for how many of the launch's instances the subnets in a zone have enough free private
 // addresses.
-func (l *launch) freeAddresses(c *action.Call, zone string) int {
+func (l *launch) maxInstancesByAddresses(c *action.Call, zone string) int {
 	per, subnets := map[string]int{}, map[string]*model.Subnet{}
 	for _, n := range l.nics {
 		if s := n.subnetIn(c, zone); s != nil && n.existing == nil && n.ipv4.AutoAssigned() > 0 {

@@ -260,7 +260,7 @@ func (a *API) createVolumes(c *action.Call, l *launch, i *model.Instance, host s
 
 // requiredDisks returns how many non-root disks the host must support. With an encrypted volume it returns at least 1,
 // to rule out old hosts: those that support no extra disks do not support encryption either.
-func (l *launch) disks(c *action.Call) int {
+func (l *launch) requiredDisks(c *action.Call) int {
 	if slices.ContainsFunc(l.volumes, func(s volumeSpec) bool { return s.encrypts(c) }) {
 		return max(1, len(l.volumes)-1)
 	}

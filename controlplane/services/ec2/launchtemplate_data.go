@@ -108,7 +108,7 @@ func checkTemplate(description *string, data *gen.RequestLaunchTemplateData) err
 	if err := resource.CheckOneZone(placement.AvailabilityZone, placement.AvailabilityZoneId); err != nil {
 		return err
 	}
-	if _, err := userData(data.UserData); err != nil {
+	if _, err := decodeUserData(data.UserData); err != nil {
 		return err
 	}
 	for _, s := range data.TagSpecifications {

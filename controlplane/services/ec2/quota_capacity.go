@@ -262,7 +262,7 @@ func Usage(r store.Reader, types *TypeTable, account, region string, q *quota.Qu
 	case quotaSnapshotGiB.Name:
 		return store.SnapshotGiB(r, account, region), true
 	case quota.ReplicaGiB.Name:
-		return lifecycle.ReplicaGiB(r, account, region), true
+		return lifecycle.AccountReplicatedGiB(r, account, region), true
 	case quotaVolumeGiB.Name:
 		return volumeGiB(r, account, region), true
 	case quotaMemory.Name:

@@ -28,7 +28,9 @@ func TestVolumesInTheRecycleBin(t *testing.T) {
 	ok[gen.RestoreVolumeFromRecycleBinResult](c, "RestoreVolumeFromRecycleBin", "VolumeId", root)
 	ok[gen.DeleteVolumeResult](c, "DeleteVolume", "VolumeId", root)
 	for days, want := range []model.VolumeState{model.VolumeAvailable, model.VolumeAvailable, model.VolumeDeleting} {
-		c.update(func(tx *store.Tx) error { return lifecycle.EmptyBin(tx, root, tx.Now().AddDate(0, 0, days)) })
+		c.update(func(tx *store.Tx) error {
+			return lifecycle.DeleteExpiredFromBin(tx, root, tx.Now().AddDate(0, 0, days))
+		})
 		if got := row().State; got != want {
 			t.Errorf("after %d of 2 days it is %s", days, got)
 		}

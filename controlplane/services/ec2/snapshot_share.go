@@ -37,7 +37,7 @@ func (a *API) registerSnapshotSharing(r *wire.Registry[*action.Call]) {
 		return &gen.DisableSnapshotBlockPublicAccessResult{State: new(lifecycle.SharingUnblocked)}, blockSharing(c, lifecycle.SharingUnblocked)
 	})
 	wire.Handle(r, wire.Spec{Name: "GetSnapshotBlockPublicAccessState"}, func(c *action.Call, _ *gen.GetSnapshotBlockPublicAccessStateRequest) (*gen.GetSnapshotBlockPublicAccessStateResult, error) {
-		return &gen.GetSnapshotBlockPublicAccessStateResult{State: new(lifecycle.SharingBlocked(c, c.Owner()))}, nil
+		return &gen.GetSnapshotBlockPublicAccessStateResult{State: new(lifecycle.SnapshotSharingState(c, c.Owner()))}, nil
 	})
 }
 
@@ -167,7 +167,7 @@ func mayShare(c *action.Call, s *model.Snapshot, withAll bool) error {
 		return apierr.New("OperationNotPermitted",
 			"Encrypted snapshots cannot be public. Share the snapshot '%s' with specific accounts instead.", s.ID)
 	}
-	if withAll && lifecycle.SharingBlocked(c, c.Owner()) != lifecycle.SharingUnblocked {
+	if withAll && lifecycle.SnapshotSharingState(c, c.Owner()) != lifecycle.SharingUnblocked {
 		return apierr.New("OperationNotPermitted",
 			"You can't publicly share snapshots, because block public access is enabled for the account in this region. "+
 				"See GetSnapshotBlockPublicAccessState.")

@@ -156,8 +156,8 @@ func TestRecycleBin(t *testing.T) {
 	ok[gen.DeleteSnapshotResult](c, "DeleteSnapshot", "SnapshotId", kept)
 	empty := func(in time.Duration) {
 		c.update(func(tx *store.Tx) error {
-			for id := range lifecycle.Binned(tx) {
-				return lifecycle.EmptyBin(tx, id, time.Now().Add(in))
+			for id := range lifecycle.RecycleBinIDs(tx) {
+				return lifecycle.DeleteExpiredFromBin(tx, id, time.Now().Add(in))
 			}
 			return nil
 		})

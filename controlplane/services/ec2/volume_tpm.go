@@ -67,7 +67,7 @@ func keepTPM(c *action.Call, i *model.Instance, v *model.Volume, force bool) err
 	}
 	switch {
 	case why == nil:
-		return lifecycle.KeepTPM(c.Tx, i.ID, fetched.state)
+		return lifecycle.SaveTPM(c.Tx, i.ID, fetched.state)
 	case force:
 		return nil
 	}

@@ -79,7 +79,7 @@ func (s *service) retag(c *action.Call, reference string, add []wire.Tag, remove
 	if err != nil {
 		return err
 	}
-	return lifecycle.RetagFileSystem(c.Tx, f, sizeGiB, s.cloud.Placement)
+	return lifecycle.UpdateFileSystem(c.Tx, f, sizeGiB, s.cloud.Placement)
 }
 
 func (s *service) tagResource(c *action.Call, in *api.TagResourceRequest) (*api.TagResourceResult, error) {

@@ -140,7 +140,7 @@ func recommendRebalance(a *actionRun, role *action.Call) error {
 
 // giveSpotNotice sends the notice two minutes before the action's end. EC2's loop for Spot requests then interrupts the instances.
 func giveSpotNotice(a *actionRun) (busy bool, err error) {
-	if early := a.remaining() - lifecycle.SpotNotice; early > 0 {
+	if early := a.remaining() - lifecycle.SpotNoticePeriod; early > 0 {
 		a.wakeIn(early)
 		return true, nil
 	}

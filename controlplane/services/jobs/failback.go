@@ -189,7 +189,7 @@ func successorTags(replaced *model.Volume) model.Tags {
 // keptTags returns the tags for a volume whose place another volume takes. attached is whichever of the two has the device now.
 func keptTags(r store.Reader, attached *model.Volume, successor string) model.Tags {
 	return model.Tags{
-		"Name":            lifecycle.KeptName(r, attached, "before the rollback"),
+		"Name":            lifecycle.KeptDiskName(r, attached, "before the rollback"),
 		model.TagKeptFrom: successor,
 		model.TagKeptAt:   r.Now().Format(time.RFC3339Nano),
 	}

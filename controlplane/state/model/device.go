@@ -87,7 +87,7 @@ type Device struct {
 
 	// The lifecycle package writes the following fields.
 	Holder DeviceHolder
-	// Keeper is the instance that last had a granted device. See lifecycle.DeviceKeeper.
+	// Keeper is the instance that last had a granted device. See lifecycle.DeviceOwner.
 	Keeper string
 	// UsedBy is the account whose data or firmware the device may still contain. The operator clears it.
 	UsedBy string

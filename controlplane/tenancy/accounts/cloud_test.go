@@ -64,7 +64,7 @@ func newCloud(t *testing.T) *cloud {
 		for n := range 30 { // enough to leave empty ones for Dedicated Hosts
 			h.ID = fmt.Sprintf("host-%d", n+1)
 			h.Name = h.ID
-			err = errors.Join(err, store.Hosts.Put(tx, &h), lifecycle.Index(tx, c.config.EC2.Placement, h.ID))
+			err = errors.Join(err, store.Hosts.Put(tx, &h), lifecycle.UpdateIndex(tx, c.config.EC2.Placement, h.ID))
 		}
 		return err
 	})
@@ -166,7 +166,7 @@ func (c *cloud) settle() {
 		for h := range store.Hosts.List(c.db.Stale()) {
 			if h.Up {
 				c.update(func(tx *store.Tx) error {
-					return errors.Join(reportGuests(tx, h.ID), reportDisks(tx, h.ID), lifecycle.Index(tx, c.config.EC2.Placement, h.ID))
+					return errors.Join(reportGuests(tx, h.ID), reportDisks(tx, h.ID), lifecycle.UpdateIndex(tx, c.config.EC2.Placement, h.ID))
 				})
 			}
 		}

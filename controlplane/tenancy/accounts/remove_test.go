@@ -248,7 +248,7 @@ func TestDeletionWaitsForHost(t *testing.T) {
 	host.Up = false
 	stray := &model.Stray{ID: "host-30/i-1", Host: "host-30", Owned: model.Owned{Account: a.id}}
 	c.update(func(tx *store.Tx) error {
-		return errors.Join(store.Hosts.Put(tx, &host), lifecycle.KeepStray(tx, stray))
+		return errors.Join(store.Hosts.Put(tx, &host), lifecycle.RecordStray(tx, stray))
 	})
 	waitsFor := func(text string, want bool) {
 		t.Helper()

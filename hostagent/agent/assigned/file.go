@@ -20,7 +20,7 @@ func Saved(dataDir string) (map[string]*agentpb.Item, error) {
 // KeptInstances reads the saved assignments in a data directory, and returns the IDs of the instances that the servers
 // no longer assign to the host. The host keeps these because they were running, and the servers may only have lost
 // their data.
-func Kept(dataDir string) ([]string, error) {
+func KeptInstances(dataDir string) ([]string, error) {
 	all, err := Saved(dataDir)
 	if err != nil {
 		return nil, err

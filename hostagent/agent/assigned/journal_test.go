@@ -113,7 +113,7 @@ func TestOneMoreNeighbour(t *testing.T) {
 	} else if gone, come, _, all := a.Names("vpc-1", now-2); len(gone) != 0 || len(come) != 2 || all {
 		t.Errorf("of the last two changes it has %v and %v", gone, come)
 	}
-	if n := len(a.Members()["sg-1"]); n != 5003 {
+	if n := len(a.GroupMembers()["sg-1"]); n != 5003 {
 		t.Errorf("the group has %d members", n)
 	}
 	log, err := os.ReadFile(journalPath(path))

@@ -86,7 +86,7 @@ func namesIn(v *agentpb.VPC, n *agentpb.Neighbour) (out []*agentpb.Name) {
 
 // VPCWithNames returns the VPC with the given ID, and adds the DNS names of its interfaces on this host, which the DHCP
 // server needs.
-func (a *Set) WithNames(id string) *agentpb.VPC {
+func (a *Set) VPCWithNames(id string) *agentpb.VPC {
 	v := a.VPC(id)
 	if !v.GetFlat() {
 		return v

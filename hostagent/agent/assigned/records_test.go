@@ -15,7 +15,7 @@ func recordItem(name string, ttl uint32) *agentpb.Item {
 
 // TestRecords: a change is appended and not rewritten, survives a restart, and stays for a guest that the servers forget.
 func TestRecords(t *testing.T) {
-	opts := Options{Path: filepath.Join(t.TempDir(), "assignments"), Runs: func(*agentpb.Boot) bool { return true }}
+	opts := Options{Path: filepath.Join(t.TempDir(), "assignments"), IsRunning: func(*agentpb.Boot) bool { return true }}
 	a, err := Open(opts)
 	require.NoError(t, err)
 	apply := func(u *agentpb.Update) {

@@ -17,7 +17,7 @@ import (
 // need.
 func (a *Set) keepRunning(next, previous map[string]*agentpb.Item) {
 	for key, old := range previous {
-		if b := old.GetBoot(); b != nil && next[key] == nil && (old.Kept || (a.opts.Runs != nil && a.opts.Runs(b))) {
+		if b := old.GetBoot(); b != nil && next[key] == nil && (old.Kept || (a.opts.IsRunning != nil && a.opts.IsRunning(b))) {
 			next[key] = markKept(old)
 		}
 	}
@@ -146,7 +146,7 @@ func (a *Set) HasKept() bool {
 // GroupMembers returns, by security group ID, the addresses and IPv6 prefixes of the members that the group's own item
 // does not list. Those are the interfaces that the servers send as separate items, and the interfaces of kept guests,
 // which the servers do not know.
-func (a *Set) Members() map[string][]string {
+func (a *Set) GroupMembers() map[string][]string {
 	out := map[string][]string{}
 	a.Each("nic/", func(i *agentpb.Item) {
 		n := i.GetNeighbour()

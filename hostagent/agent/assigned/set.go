@@ -32,7 +32,7 @@ type Options struct {
 	Keys Keys   // encrypts secrets on disk; if it is nil, they are saved unencrypted
 	// IsRunning reports whether a guest is running on this host. Such a guest stays in the set, marked as kept, if the
 	// servers stop assigning it. If IsRunning is nil, no guest counts as running.
-	Runs func(*agentpb.Boot) bool
+	IsRunning func(*agentpb.Boot) bool
 	// Volatile skips fsync. It is for simulated hosts, whose set need not survive a power cut.
 	Volatile bool
 	// InPlace lets updates change the map of items instead of copying it. That is safe only on a simulated host: the
@@ -79,7 +79,7 @@ func Open(opts Options) (*Set, error) {
 }
 
 // FromItems returns a read-only set of the given items, by key. It exists only in memory.
-func Of(items map[string]*agentpb.Item) *Set {
+func FromItems(items map[string]*agentpb.Item) *Set {
 	a := new(Set)
 	a.replaceAll(items)
 	return a
@@ -222,7 +222,7 @@ func (a *Set) applyIncremental(u *agentpb.Update) (changed []string, ok bool, er
 		return nil, false, nil
 	}
 	for _, key := range u.Del {
-		if b := a.items[key].GetBoot(); b != nil && a.opts.Runs != nil && a.opts.Runs(b) {
+		if b := a.items[key].GetBoot(); b != nil && a.opts.IsRunning != nil && a.opts.IsRunning(b) {
 			return nil, false, nil
 		}
 	}

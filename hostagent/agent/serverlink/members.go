@@ -27,7 +27,9 @@ const forgetFile = "forget-members"
 // ForgetMembers makes a host discard the server keys and the removed members that it remembers, so that it accepts a server
 // that it would otherwise reject. dir is the folder of the host's Link. ForgetMembers may be called while the host's agent
 // runs.
-func Forget(dir string) error { return atomicfile.Write(filepath.Join(dir, forgetFile), nil, 0o600) }
+func ForgetMembers(dir string) error {
+	return atomicfile.Write(filepath.Join(dir, forgetFile), nil, 0o600)
+}
 
 // Accept checks the identity in a server's certificate during a TLS handshake. It returns an error for a server that
 // this host knows to be removed, and for a known server that presents an unexpected key. It accepts unknown servers,

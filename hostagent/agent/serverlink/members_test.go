@@ -45,7 +45,7 @@ func TestWhomAHostListensTo(t *testing.T) {
 			t.Errorf("%v with the key %q: %v", who, who.Key, err)
 		}
 	}
-	require.NoError(t, Forget(dir))
+	require.NoError(t, ForgetMembers(dir))
 	if err := u.Accept(pki.Identity{Role: pki.RoleServer, ID: "server-1", Key: "new"}); err != nil {
 		t.Errorf("the operator's word: %v", err)
 	}

@@ -142,7 +142,7 @@ func (u *Link) ID() string { return u.member.Identity().ID }
 func (u *Link) Member() *pki.Member { return u.member }
 
 // CADigest returns the digest of the cluster's CA certificate.
-func (u *Link) Digest() string { return u.member.Digest() }
+func (u *Link) CADigest() string { return u.member.Digest() }
 
 // AddServers adds addresses to the list of servers, without saving the list. It is needed when none of the saved
 // addresses works any more.

@@ -48,7 +48,7 @@ func TestAGuestThatLetsNothingGo(t *testing.T) {
 		for range steps {
 			s, next, err := w.step(b)
 			require.NoError(t, err)
-			if next > Again {
+			if next > AgainNow {
 				w.now = w.now.Add(next)
 			}
 			last = attachments(s)
@@ -91,7 +91,7 @@ func TestDisksAreToldAsTheGuestHasThem(t *testing.T) {
 			s, next, err := w.step(b)
 			require.NoError(t, err)
 			require.NoError(t, w.falselyTold(b, s))
-			if next > Again {
+			if next > AgainNow {
 				w.now = w.now.Add(next)
 			}
 			last = attachments(s)

@@ -210,7 +210,7 @@ func TestAnyLifeEndsClean(t *testing.T) {
 					see(s)
 					require.NoError(t, w.falselyTold(want, s))
 				}
-				if next > Again {
+				if next > AgainNow {
 					w.now = w.now.Add(next)
 				}
 			},

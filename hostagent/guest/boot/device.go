@@ -14,12 +14,12 @@ import (
 type device interface {
 	id() string  // the ID of the interface or the volume
 	key() string // the hypervisor's identifier: the MAC address or the serial number
-	unplugProgress() Parting
+	unplugProgress() UnplugProgress
 }
 
 // UnplugProgress is the progress of removing a device from a running guest, which needs the guest's cooperation. It is
 // part of the Record, the state that the host saves on disk for each run of an instance.
-type Parting struct {
+type UnplugProgress struct {
 	// Leaving is when the guest was first asked to release the device. Once it is set, the device is not plugged in
 	// again until the unplug completes.
 	Leaving time.Time `json:"leaving,omitzero"`
@@ -43,15 +43,15 @@ type NIC struct {
 	// because the kernel refuses to open a multiqueue tap as single-queue, or the reverse.
 	Queues int `json:"queues,omitempty"`
 
-	Parting
+	UnplugProgress
 	// Lost is when the agent found that someone had deleted the tap of a running guest. The interface is unusable until
 	// it is unplugged and plugged in again.
 	Lost time.Time `json:"lost,omitzero"`
 }
 
-func (n NIC) id() string              { return n.ID }
-func (n NIC) key() string             { return n.MAC }
-func (n NIC) unplugProgress() Parting { return n.Parting }
+func (n NIC) id() string                     { return n.ID }
+func (n NIC) key() string                    { return n.MAC }
+func (n NIC) unplugProgress() UnplugProgress { return n.UnplugProgress }
 
 // forGuest returns the description of the interface that the hypervisor needs to give it to a guest.
 func (n NIC) forGuest() hypervisor.NIC {
@@ -66,12 +66,12 @@ type Disk struct {
 	// Hotplugged means that the volume was attached to a running or hibernated guest. Such a disk always uses virtio,
 	// the interface for virtual devices, because a disk on an emulated hardware bus cannot be unplugged.
 	Hotplugged bool `json:"hotplugged,omitempty"`
-	Parting
+	UnplugProgress
 }
 
-func (d Disk) id() string              { return d.ID }
-func (d Disk) key() string             { return cmp.Or(cdDrives[d.Device], Serial(d.ID)) }
-func (d Disk) unplugProgress() Parting { return d.Parting }
+func (d Disk) id() string                     { return d.ID }
+func (d Disk) key() string                    { return cmp.Or(cdDrives[d.Device], Serial(d.ID)) }
+func (d Disk) unplugProgress() UnplugProgress { return d.UnplugProgress }
 
 // cdDrives maps the device name of each CD drive to the drive's serial number. The hypervisor identifies a CD by that
 // number, because a CD has no serial number itself.
@@ -104,7 +104,7 @@ func volumeOf(serial string, b *agentpb.Boot) string {
 
 // virtioName converts the EC2 device name to Linux's name for a virtio disk, such as vdf for /dev/sdf or /dev/xvdf. It
 // returns "" for names of another form.
-func (d Disk) name() string {
+func (d Disk) virtioName() string {
 	for _, prefix := range []string{"/dev/sd", "/dev/xvd", "/dev/vd", "sd", "xvd", "vd"} {
 		if letters, ok := strings.CutPrefix(d.Device, prefix); ok {
 			return "vd" + letters
@@ -159,18 +159,18 @@ func (r *Record) remove(d device) {
 
 // unplugProgressOf returns a pointer to a device's unplug progress in the record. For an unknown device, it returns a
 // pointer to a new zero value, so that callers need no nil check.
-func (r *Record) unplugProgressOf(d device) *Parting {
+func (r *Record) unplugProgressOf(d device) *UnplugProgress {
 	for i := range r.NICs {
 		if r.NICs[i].ID == d.id() {
-			return &r.NICs[i].Parting
+			return &r.NICs[i].UnplugProgress
 		}
 	}
 	for i := range r.Disks {
 		if r.Disks[i].ID == d.id() {
-			return &r.Disks[i].Parting
+			return &r.Disks[i].UnplugProgress
 		}
 	}
-	return new(Parting)
+	return new(UnplugProgress)
 }
 
 // find returns the device with an ID from a list.

@@ -19,7 +19,7 @@ import (
 )
 
 // AgainNow is the delay that Reconcile returns when the next step can run at once.
-const Again = time.Nanosecond
+const AgainNow = time.Nanosecond
 
 // Executor starts, changes and stops the guests on a host, by running the steps that PlanBoot returns.
 //
@@ -68,11 +68,11 @@ type Executor struct {
 	ShuttingDown func(context.Context) bool
 	// OfflineRestart decides whether the host, after it has rebooted, may restart a guest without asking the control
 	// plane. If it is nil, only the control plane restarts guests.
-	Offline func(*agentpb.Boot) Offline
+	OfflineRestart func(*agentpb.Boot) Offline
 	// Uptime returns the time since the host started. If it is nil, the guests' run times are not measured.
 	Uptime func() time.Duration
 
-	samples      runTimeSamples // recent measurements of how long each guest has run
+	runTimes     runTimeSamples // recent measurements of how long each guest has run
 	openVolumes  openVolumes    // which volumes each guest may have open
 	deviceClaims deviceClaims   // the host hardware that is reserved for starting guests
 
@@ -82,15 +82,15 @@ type Executor struct {
 
 // bootCache is the in-memory state of one boot. Losing it in an agent restart only causes some steps to be repeated.
 type bootCache struct {
-	epoch         int64
-	image, volume bool // whether the image and the volumes are ready
+	epoch                    int64
+	imageReady, volumesReady bool // whether the image and the volumes are ready
 	// network is a fingerprint (nicsKey) of the interfaces for which the host's network was last set up, or "".
 	network string
 	reboots int // how many of the reboots that the hypervisor reports are already counted in the record
 	// pendingEvents are events for the boot's timeline that are written with the next save of the record. They are not
 	// worth a write to disk themselves, because after a crash their steps are repeated and add them again.
 	pendingEvents []TimelineEvent
-	resumed       time.Time                         // when this process last resumed the guest
+	resumedAt     time.Time                         // when this process last resumed the guest
 	stalled       bool                              // whether a disk error had paused the guest at the last observation
 	paused        bool                              // whether the guest was paused at the last observation
 	disks         map[string]hypervisor.DeviceState // the guest's disks at the last observation, by serial number
@@ -155,7 +155,7 @@ func (e *Executor) Instances(ctx context.Context) ([]string, error) {
 // The status is nil if there is nothing to report: the host does not know the instance, or has a newer epoch than the
 // assignment. A status that is returned with an error should still be reported.
 func (e *Executor) Reconcile(ctx context.Context, want *agentpb.Boot, instance string) (*agentpb.BootStatus, time.Duration, error) {
-	if (want != nil && want.GetInstanceId() != instance) || !validName(instance) {
+	if (want != nil && want.GetInstanceId() != instance) || !isSafePathElement(instance) {
 		return nil, 0, fmt.Errorf("boot of %q: the assignment is for %q", instance, want.GetInstanceId())
 	}
 
@@ -186,7 +186,7 @@ func (e *Executor) nextStep(ctx context.Context, want *agentpb.Boot, instance st
 	}
 	switch step := steps[0]; step.Op {
 	case OpWait:
-		return statusOf(o, want), max(step.After, Again), nil
+		return statusOf(o, want), max(step.After, AgainNow), nil
 	case OpRefuse:
 		e.log().Warn("assignment refused", "instance_id", instance, "boot", step.Epoch, "why", step.Why)
 		return nil, 0, nil
@@ -203,7 +203,7 @@ func (e *Executor) nextStep(ctx context.Context, want *agentpb.Boot, instance st
 		over, err := t.runStep(ctx, step)
 		switch {
 		case err != nil && t.deferRetry(step, err):
-			return before, Again, nil
+			return before, AgainNow, nil
 		case errors.Is(err, ErrNotYet):
 			return before, o.Limits.Poll, nil
 		case err != nil:
@@ -214,7 +214,7 @@ func (e *Executor) nextStep(ctx context.Context, want *agentpb.Boot, instance st
 		}
 	}
 
-	return statusOf(o, want), Again, nil
+	return statusOf(o, want), AgainNow, nil
 }
 
 // runStep runs one step. If the step fails permanently before the guest has run, runStep ends the boot and returns
@@ -337,10 +337,10 @@ func (e *Executor) observe(ctx context.Context, want *agentpb.Boot, instance str
 	l := e.cacheFor(instance, want.GetEpoch())
 	if o.Record != nil && o.Record.Epoch == l.epoch {
 		for _, m := range l.pendingEvents {
-			o.Record.markOnce(m.Name, m.At, m.Detail)
+			o.Record.setEventOnce(m.Name, m.At, m.Detail)
 		}
 	}
-	o.ImageReady, o.VolumeReady, o.LastResume = l.image, l.volume, l.resumed
+	o.ImageReady, o.VolumeReady, o.LastResume = l.imageReady, l.volumesReady, l.resumedAt
 	o.RetryAt = maps.Clone(l.retryAt)
 
 	e.mu.Lock()
@@ -382,7 +382,7 @@ func (e *Executor) noteWatchdog(r *Record, g *hypervisor.Guest) error {
 	}
 
 	r.WatchdogResets++
-	r.mark(StepWatchdog, g.LastWatchdog, fmt.Sprintf("the guest stopped responding (reset %d)", r.WatchdogResets))
+	r.setEvent(StepWatchdog, g.LastWatchdog, fmt.Sprintf("the guest stopped responding (reset %d)", r.WatchdogResets))
 	e.log().Warn("a watchdog has reset its guest", "instance_id", r.Instance, "boot", r.Epoch, "resets", r.WatchdogResets)
 	return e.save(r)
 }
@@ -395,7 +395,7 @@ func (e *Executor) countReboots(o *Observed, l *bootCache) error {
 	}
 
 	r.Reboots += g.Reboots - l.reboots
-	r.mark(StepReboot, g.LastReboot, fmt.Sprintf("%d times", r.Reboots))
+	r.setEvent(StepReboot, g.LastReboot, fmt.Sprintf("%d times", r.Reboots))
 	if err := e.save(r); err != nil {
 		return err
 	}
@@ -452,7 +452,7 @@ func statusOf(o Observed, want *agentpb.Boot) *agentpb.BootStatus {
 }
 
 // isSafePathElement reports whether an ID is safe to use as a single path element.
-func validName(id string) bool {
+func isSafePathElement(id string) bool {
 	return id != "" && id != "." && id != ".." && !strings.ContainsAny(id, "/\x00")
 }
 

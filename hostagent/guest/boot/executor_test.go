@@ -127,7 +127,7 @@ func TestAPoweroffThatRacesAStopHasOneCause(t *testing.T) {
 			if s.GetPhase() >= PhaseEnded {
 				causes[s.GetCause()] = true
 			}
-			if next > Again {
+			if next > AgainNow {
 				w.now = w.now.Add(next)
 			}
 		}
@@ -213,7 +213,7 @@ func TestWhatKeepsABootFromRunning(t *testing.T) {
 			for range 4000 {
 				var next time.Duration
 				var err error
-				if s, next, err = w.step(boot(1, running)); err != nil || next > Again {
+				if s, next, err = w.step(boot(1, running)); err != nil || next > AgainNow {
 					w.now = w.now.Add(time.Second)
 				} else if next == 0 {
 					break

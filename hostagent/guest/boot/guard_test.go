@@ -43,7 +43,7 @@ func TestAMarkedGuestRunsUnderALease(t *testing.T) {
 	for range 50 {
 		if _, next, err := w.step(want); err != nil {
 			t.Fatal(err)
-		} else if next > Again {
+		} else if next > AgainNow {
 			w.now = w.now.Add(next)
 		}
 		if w.guest() != nil && l.marked[testInstance] != 1 {

@@ -158,8 +158,8 @@ func (h *host) reach(b *agentpb.Boot, phase int32, restarts bool) *agentpb.BootS
 	var s *agentpb.BootStatus
 	steps := 0
 	testkit.Wait(h.t, time.Minute, "the boot's phase", func() bool {
-		next := Again
-		for next == Again {
+		next := AgainNow
+		for next == AgainNow {
 			steps++
 			if steps > 1000 {
 				h.t.Fatalf("no progress: %v", s)

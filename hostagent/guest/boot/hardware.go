@@ -16,14 +16,14 @@ const PlatformWindows = "windows"
 
 // nestingModes converts the control plane's setting for nested virtualization (a guest that runs its own virtual
 // machines) to the hypervisor's.
-var nesting = map[agentpb.Hardware_Nested]hypervisor.Nesting{
+var nestingModes = map[agentpb.Hardware_Nested]hypervisor.Nesting{
 	agentpb.Hardware_ENABLED:  hypervisor.NestingOn,
 	agentpb.Hardware_DISABLED: hypervisor.NestingOff,
 }
 
 // WithHardware returns spec with the processor, the disk I/O threads and the peripherals that h asks for. h may be nil.
 func WithHardware(spec hypervisor.Spec, h *agentpb.Hardware) hypervisor.Spec {
-	spec.Threads, spec.Nesting, spec.IOThreads = int(h.GetThreads()), nesting[h.GetNested()], int(h.GetIoThreads())
+	spec.Threads, spec.Nesting, spec.IOThreads = int(h.GetThreads()), nestingModes[h.GetNested()], int(h.GetIoThreads())
 	p := h.GetPeripherals()
 	spec.Peripherals = hypervisor.Peripherals{
 		Tablet: p.GetTablet(), Compatible: p.GetCompatible(), CDDrives: p.GetCdDrives(), BootCD: p.GetBootCd(),

@@ -24,7 +24,7 @@ func TestHolder(t *testing.T) {
 	}
 	run := func() {
 		for {
-			if _, again, err := w.exec.Reconcile(t.Context(), want, testInstance); err != nil || again != Again {
+			if _, again, err := w.exec.Reconcile(t.Context(), want, testInstance); err != nil || again != AgainNow {
 				require.NoError(t, err)
 				return
 			}

@@ -32,9 +32,9 @@ var currentHostRun = sync.OnceValue(HostRun)
 // shutdownCache caches for one second whether the host is shutting down, because many guests end at the same time in a
 // shutdown.
 type shutdownCache struct {
-	mu   sync.Mutex
-	at   time.Time // when down was determined
-	down bool      // whether the host was shutting down then
+	mu        sync.Mutex
+	checkedAt time.Time // when down was determined
+	down      bool      // whether the host was shutting down then
 }
 
 // hostShutdown is the cache that all Executors use. A test process may have several, but they run on one machine.
@@ -44,9 +44,9 @@ var hostShutdown shutdownCache
 func (h *shutdownCache) shuttingDown(ctx context.Context) bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if time.Since(h.at) > time.Second {
+	if time.Since(h.checkedAt) > time.Second {
 		h.down = shuttingDown(ctx)
-		h.at = time.Now()
+		h.checkedAt = time.Now()
 	}
 	return h.down
 }
@@ -96,8 +96,8 @@ func (e *Executor) observeHost(ctx context.Context, o *Observed, want *agentpb.B
 	if gone && (r == nil || r.Epoch < want.GetEpoch() || (r.Resuming && r.Ended == nil)) {
 		o.HostShuttingDown = e.HostIsShuttingDown(ctx)
 	}
-	if gone && r != nil && r.Resuming && r.Ended == nil && want != nil && e.Offline != nil {
-		o.Offline = e.Offline(want)
+	if gone && r != nil && r.Resuming && r.Ended == nil && want != nil && e.OfflineRestart != nil {
+		o.Offline = e.OfflineRestart(want)
 	}
 
 	// If the guest has run (Resuming) and is gone, the record keeps its old HostRun as evidence that the host's restart

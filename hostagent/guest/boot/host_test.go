@@ -48,7 +48,7 @@ func TestAHostThatIsShutDownStartsNothing(t *testing.T) {
 	w.down = true
 	for range 5 {
 		s, next, err := w.step(boot(1, running))
-		if err != nil || next <= Again || s.GetPhase() != PhaseAssigned || w.guest() != nil {
+		if err != nil || next <= AgainNow || s.GetPhase() != PhaseAssigned || w.guest() != nil {
 			t.Fatalf("%v, again in %v: %v", s, next, err)
 		}
 	}

@@ -197,6 +197,6 @@ func (t *task) usbStep(ctx context.Context, s Step) (err error) {
 		return err
 	}
 	t.log().Info("a guest's USB device changed", "instance_id", t.instance, "boot", s.Epoch, "device", s.USB, "change", moment)
-	t.o.Record.mark(moment, t.at, s.USB)
+	t.o.Record.setEvent(moment, t.at, s.USB)
 	return t.save()
 }

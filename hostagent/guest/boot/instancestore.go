@@ -11,15 +11,15 @@ import (
 
 // instanceStoreDir returns the directory of the instance store, the temporary local disks that last for one run of an
 // instance. The directory is removed after the guest has ended, and again before the next start.
-func (t *task) storeDir() string { return filepath.Join(t.Dir(t.instance), "store") }
+func (t *task) instanceStoreDir() string { return filepath.Join(t.Dir(t.instance), "store") }
 
 // createInstanceStore creates a guest's temporary disks. They are sparse files on this host, even if the guest's
 // volumes are on shared storage. A simulated host (Exclusive) creates no files.
-func (t *task) instanceStore() (disks []hypervisor.Disk, err error) {
+func (t *task) createInstanceStore() (disks []hypervisor.Disk, err error) {
 	for n := range t.want.GetStoreDisks() {
 		d := hypervisor.Disk{Format: "raw", Serial: fmt.Sprintf("ephemeral%d", n)}
 		if !t.Exclusive {
-			d.Path = filepath.Join(t.storeDir(), d.Serial)
+			d.Path = filepath.Join(t.instanceStoreDir(), d.Serial)
 			if err := createSparse(d.Path, int64(t.want.GetStoreGb())*1e9); err != nil {
 				return nil, err
 			}

@@ -81,7 +81,7 @@ func (t *task) hibernate(ctx context.Context) (err error) {
 		r.SaveError, r.StopAsked = err.Error(), t.now()
 	default:
 		r.Saved = true
-		r.mark(StepSaved, t.now(), "")
+		r.setEvent(StepSaved, t.now(), "")
 	}
 
 	return t.save()
@@ -119,7 +119,7 @@ func (t *task) launch(ctx context.Context, spec hypervisor.Spec) error {
 	}
 
 	r.Restoring = false
-	r.mark(StepRestored, t.now(), t.want.GetMemory())
+	r.setEvent(StepRestored, t.now(), t.want.GetMemory())
 	return t.save()
 }
 

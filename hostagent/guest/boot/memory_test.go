@@ -52,7 +52,7 @@ func TestHibernationWhereverTheAgentDies(t *testing.T) {
 		w := newWorld(t.TempDir())
 		mustSettle(t, w, boot(1, running))
 		w.crashIn = at
-		if s := w.sleep(t); s.ReasonCode != hibernated.Code {
+		if s := w.sleep(t); s.ReasonCode != hibernatedEnding.Code {
 			t.Fatalf("death at %d: %v", at, s)
 		}
 		if timeline := w.wake(t, "first"); !strings.Contains(timeline, StepRestored) || strings.Contains(timeline, StepNotRestored) {
@@ -68,7 +68,7 @@ func TestAGuestThatCannotBeSavedIsShutDown(t *testing.T) {
 	w := newWorld(t.TempDir())
 	mustSettle(t, w, boot(1, running))
 	w.saveErr = errors.New("the disk is full")
-	if s := w.sleep(t); s.Phase != PhaseReleased || s.ReasonCode == hibernated.Code || !strings.Contains(s.ReasonMessage, "the disk is full") {
+	if s := w.sleep(t); s.Phase != PhaseReleased || s.ReasonCode == hibernatedEnding.Code || !strings.Contains(s.ReasonMessage, "the disk is full") {
 		t.Errorf("%v", s)
 	}
 }

@@ -23,7 +23,7 @@ type migrationAttempt struct {
 }
 
 // state returns the attempt's progress, whether it was cancelled, and its error text if it failed. a may be nil.
-func (a *migrationAttempt) state() (g MigrationState, givenUp bool, failure string) {
+func (a *migrationAttempt) state() (g MigrationState, cancelled bool, failure string) {
 	if a == nil {
 		return MigrationNone, false, ""
 	}
@@ -46,7 +46,7 @@ func (t *task) migrationStep(ctx context.Context, s Step) error {
 		return t.prepareIncoming(ctx, l)
 	case OpRecordArrival:
 		r.Arrived = t.now()
-		r.markOnce(StepArrived, r.Arrived, "from "+r.Incoming.Host)
+		r.setEventOnce(StepArrived, r.Arrived, "from "+r.Incoming.Host)
 		l.network = "" // apply the network again, because it was prepared before the guest's interfaces moved here
 		return t.save()
 	case OpMigrateOut:

@@ -22,7 +22,7 @@ func (e *Executor) notePanic(r *Record, g *hypervisor.Guest) error {
 	}
 
 	r.Panics++
-	r.mark(StepPanic, g.LastPanic, fmt.Sprintf("the guest was reset; see its console output (panic %d)", r.Panics))
+	r.setEvent(StepPanic, g.LastPanic, fmt.Sprintf("the guest was reset; see its console output (panic %d)", r.Panics))
 	e.log().Warn("a guest was reset after a kernel panic", "instance_id", r.Instance, "boot", r.Epoch, "panics", r.Panics)
 	return e.save(r)
 }

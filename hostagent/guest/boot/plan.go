@@ -215,7 +215,7 @@ func PlanBoot(want *agentpb.Boot, o Observed) []Step {
 			return []Step{{Op: OpWait, After: o.Limits.RetryInterval, Why: "for the host to restart, because it is shutting down"}}
 		}
 		if o.Guest == nil || o.Guest.Epoch < epoch {
-			steps = removeOldEpoch(&o)
+			steps = planRemoveOldEpoch(&o)
 			if o.Record != nil { // remove the files of the old epoch's migration now: only its record lists them
 				steps = append(steps, planDropVolumes(want, o)...)
 			}
@@ -305,7 +305,7 @@ func nicOf(i *agentpb.Interface, tap func(eni string) string) NIC {
 
 // planRemoveOldEpoch returns the steps that clean up an older epoch. Its guest is destroyed before the newer guest starts,
 // so the two never run together. It updates o to the state after these steps.
-func removeOldEpoch(o *Observed) []Step {
+func planRemoveOldEpoch(o *Observed) []Step {
 	var steps []Step
 	if g := o.Guest; g != nil {
 		if g.State != hypervisor.Ended {

@@ -216,7 +216,7 @@ func planPlugNIC(o *Observed, n NIC) []Step {
 	// Someone deleted the tap, and QEMU cannot open a replacement without a new hot plug.
 	case at != hypervisor.Gone && tap == TapAbsent:
 		lost := step(OpUnplug)
-		lost.Why = lostTap
+		lost.Why = reasonTapDeleted
 		return []Step{lost}
 	// The tap was left behind by an agent that crashed, or by a guest that ejected the device. It is recreated, because
 	// QEMU can open a tap only in the host's network namespace.
@@ -245,10 +245,10 @@ func planPlugNIC(o *Observed, n NIC) []Step {
 }
 
 // reasonTapDeleted is the reason for unplugging an interface that must be plugged in again with a new tap.
-const lostTap = "its tap was deleted"
+const reasonTapDeleted = "its tap was deleted"
 
 // impairment returns a message for the user if a running guest has lost an interface's tap, or else "".
-func (r *Record) impaired() string {
+func (r *Record) impairment() string {
 	if r.Ended != nil {
 		return ""
 	}

@@ -26,7 +26,7 @@ func planStop(want *agentpb.Boot, o Observed) []Step {
 	case r.Saved:
 		return destroy("its memory is saved")
 	case want.GetHibernate() && r.Resumed && r.SaveError == "":
-		asked = hibernated
+		asked = hibernatedEnding
 		return append([]Step{{Op: OpSaveMemory, Epoch: r.Epoch}}, destroy("its memory is saved")...)
 	case g.State != hypervisor.Running:
 		return destroy("it is not running, so it cannot shut down gracefully")
@@ -52,13 +52,13 @@ func planStop(want *agentpb.Boot, o Observed) []Step {
 
 // hibernatedEnding is the reported reason for the end of a guest whose memory was saved. The control plane recognizes
 // hibernation by its Code.
-var hibernated = Ending{Cause: CauseAsked, Code: "Client.UserInitiatedHibernate"}
+var hibernatedEnding = Ending{Cause: CauseAsked, Code: "Client.UserInitiatedHibernate"}
 
 // requestedEnding returns the reason to report for the end of a guest whose stop was requested.
 func (r *Record) requestedEnding() Ending {
 	switch {
 	case r.Saved:
-		return hibernated
+		return hibernatedEnding
 	case r.SaveError != "":
 		return Ending{Cause: CauseAsked, Code: "Client.UserInitiatedShutdown", Message: "The guest was shut down because its memory " +
 			"could not be saved: " + r.SaveError}

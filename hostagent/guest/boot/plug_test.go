@@ -130,7 +130,7 @@ func (h *host) rewired(b *agentpb.Boot, n int) {
 			}
 			_, next, err := h.exec.Reconcile(h.t.Context(), b, h.instance)
 			require.NoError(h.t, err)
-			if next != Again {
+			if next != AgainNow {
 				return next == 0 && len(h.guest().NICs) == n
 			}
 		}

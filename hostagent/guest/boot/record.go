@@ -63,12 +63,12 @@ const (
 )
 
 // setDeviceEvent adds a device's hot-plug event to the timeline.
-func (r *Record) markDevice(d device, what string, at time.Time) {
+func (r *Record) setDeviceEvent(d device, what string, at time.Time) {
 	kind := "interface-"
 	if _, disk := d.(Disk); disk {
 		kind = "disk-"
 	}
-	r.mark(kind+what, at, d.id())
+	r.setEvent(kind+what, at, d.id())
 }
 
 // Record is the persistent state of a boot: the decisions that were made, and the facts that cannot be observed on the
@@ -175,7 +175,7 @@ type TimelineEvent struct {
 }
 
 // setEvent adds an event to the timeline, or replaces the event with the same name.
-func (r *Record) mark(name string, at time.Time, detail string) {
+func (r *Record) setEvent(name string, at time.Time, detail string) {
 	for i := range r.Timeline {
 		if r.Timeline[i].Name == name {
 			r.Timeline[i] = TimelineEvent{name, at, detail}
@@ -188,9 +188,9 @@ func (r *Record) mark(name string, at time.Time, detail string) {
 
 // setEventOnce adds an event unless the timeline already has it, so a step that is repeated after an agent restart
 // keeps its first time.
-func (r *Record) markOnce(name string, at time.Time, detail string) {
+func (r *Record) setEventOnce(name string, at time.Time, detail string) {
 	if !r.hasEvent(name) {
-		r.mark(name, at, detail)
+		r.setEvent(name, at, detail)
 	}
 }
 
@@ -217,7 +217,7 @@ func (r *Record) phase() int32 {
 
 // status converts the record to the status that the host reports to the control plane.
 func (r *Record) status() *agentpb.BootStatus {
-	s := &agentpb.BootStatus{InstanceId: r.Instance, Epoch: r.Epoch, Phase: r.phase(), Stays: r.Stays, StaysMessage: r.StaysWhy, Impaired: r.impaired()}
+	s := &agentpb.BootStatus{InstanceId: r.Instance, Epoch: r.Epoch, Phase: r.phase(), Stays: r.Stays, StaysMessage: r.StaysWhy, Impaired: r.impairment()}
 	s.Guarded, s.GuardRound = r.Guarded, r.GuardRound
 	if r.Ended != nil {
 		s.Cause, s.ReasonCode, s.ReasonMessage = r.Ended.Cause, r.Ended.Code, r.Ended.Message

@@ -21,7 +21,7 @@ type Offline struct {
 // The steps by which a host restarts a guest when no server is reachable.
 const (
 	OpRecordInterruption Op = "interrupt" // save that the host's shutdown has ended the guest
-	OpRestart            Op = "restart"   // reset the guest's saved state, so that the next plan starts it again
+	OpPrepareRestart     Op = "restart"   // reset the guest's saved state, so that the next plan starts it again
 )
 
 // StepRestarted names the event, in an instance's timeline, of its host restarting it without a server.
@@ -43,13 +43,13 @@ func planAfterEnd(want *agentpb.Boot, o Observed) []Step {
 	}
 	switch {
 	case o.HostShuttingDown:
-		return append(append(steps, removeOldEpoch(&o)...), Step{Op: OpWait, After: o.Limits.RetryInterval, Why: "for the host to restart"})
+		return append(append(steps, planRemoveOldEpoch(&o)...), Step{Op: OpWait, After: o.Limits.RetryInterval, Why: "for the host to restart"})
 	case o.Offline.ServerAnswers:
 		return planEnd(o, ending)
 	case o.Offline.Wait > 0:
 		return append(steps, Step{Op: OpWait, After: o.Offline.Wait, Why: "for a server"})
 	}
-	return append(append(steps, removeOldEpoch(&o)...), Step{Op: OpRestart, Epoch: r.Epoch})
+	return append(append(steps, planRemoveOldEpoch(&o)...), Step{Op: OpPrepareRestart, Epoch: r.Epoch})
 }
 
 // recordInterruption records that the host's shutdown ended the guest, and saves the run time so far.
@@ -67,8 +67,8 @@ func (t *task) recordInterruption() error {
 // prepareRestart empties the guest's temporary disks and resets its saved state, so that the next plan starts it again.
 // The epoch, which numbers an instance's runs, stays the same. The servers therefore see the run that they had ordered
 // when they return, and leave it running.
-func (t *task) restart() error {
-	if err := os.RemoveAll(t.storeDir()); err != nil {
+func (t *task) prepareRestart() error {
+	if err := os.RemoveAll(t.instanceStoreDir()); err != nil {
 		return err
 	}
 	t.mu.Lock()
@@ -80,7 +80,7 @@ func (t *task) restart() error {
 	r.Going, r.Stays, r.StaysWhy = old.Going, old.Stays, old.StaysWhy
 	// The servers may still rely on the guest being killed if this host is cut off.
 	r.Guarded, r.GuardRound = old.Guarded, old.GuardRound
-	r.mark(StepRestarted, t.at, "")
+	r.setEvent(StepRestarted, t.at, "")
 	t.o.Record = r
 	t.log().Warn("no server answers; starting a guest that ran before the host restarted", "instance_id", t.instance, "boot", r.Epoch)
 	return t.save()

@@ -47,7 +47,7 @@ type runTimeSamples struct {
 
 // withSamples calls fn with the samples, while it holds their lock. It loads them from their file on first use.
 func (e *Executor) withSamples(fn func(s *runTimeSamples)) {
-	s := &e.samples
+	s := &e.runTimes
 	s.mu.Lock()
 	defer s.mu.Unlock()
 

@@ -10,23 +10,23 @@ import (
 )
 
 // SimulatedRecords returns a store of Records, the saved states of instances, on a simulated host's disk.
-func Simulated(disk *simdisk.Disk) Records {
-	return &simulated{disk: disk, known: map[string]*Record{}}
+func SimulatedRecords(disk *simdisk.Disk) Records {
+	return &simulatedRecords{disk: disk, known: map[string]*Record{}}
 }
 
 // simulatedRecords implements Records on a simulated disk. It caches the decoded records, because the agent loads an
 // instance's record before every action on it.
-type simulated struct {
+type simulatedRecords struct {
 	disk  *simdisk.Disk
 	mu    sync.Mutex
 	known map[string]*Record // the cache, by instance ID
 }
 
 // Make does nothing, because a simulated disk has no directories.
-func (*simulated) Make(string) error { return nil }
+func (*simulatedRecords) Make(string) error { return nil }
 
 // Load implements Records.
-func (s *simulated) Load(instance string) (*Record, error) {
+func (s *simulatedRecords) Load(instance string) (*Record, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if r := s.known[instance]; r != nil {
@@ -47,7 +47,7 @@ func (s *simulated) Load(instance string) (*Record, error) {
 }
 
 // Save implements Records.
-func (s *simulated) Save(r *Record) error {
+func (s *simulatedRecords) Save(r *Record) error {
 	b, err := json.Marshal(r)
 	if err != nil {
 		return fmt.Errorf("boot record: %w", err)
@@ -63,7 +63,7 @@ func (s *simulated) Save(r *Record) error {
 }
 
 // Forget implements Records.
-func (s *simulated) Forget(instance string) error {
+func (s *simulatedRecords) Forget(instance string) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	delete(s.known, instance)
@@ -71,7 +71,7 @@ func (s *simulated) Forget(instance string) error {
 }
 
 // Instances implements Records.
-func (s *simulated) Instances() ([]string, error) { return s.disk.Names(simdisk.Boots), nil }
+func (s *simulatedRecords) Instances() ([]string, error) { return s.disk.Names(simdisk.Boots), nil }
 
 // clone returns a deep copy of the record.
 func (r *Record) clone() *Record {

@@ -31,8 +31,8 @@ func (t *task) do(ctx context.Context, s Step) error {
 		return t.accept()
 	case OpRecordInterruption:
 		return t.recordInterruption()
-	case OpRestart:
-		return t.restart()
+	case OpPrepareRestart:
+		return t.prepareRestart()
 	case OpEnsureImage, OpEnsureVolumes, OpApplyNetwork:
 		return t.ensure(ctx, s.Op)
 	case OpCreateTap:
@@ -51,7 +51,7 @@ func (t *task) do(ctx context.Context, s Step) error {
 		return t.resume(ctx, s)
 	case OpRecordRunning:
 		t.o.Record.Resuming, t.o.Record.Resumed = true, true
-		t.o.Record.markOnce(StepResumed, t.at, "")
+		t.o.Record.setEventOnce(StepResumed, t.at, "")
 		return t.save()
 	case OpReboot:
 		t.o.Record.RebootAsked = t.at
@@ -76,7 +76,7 @@ func (t *task) do(ctx context.Context, s Step) error {
 	case OpRecordEnd:
 		// The guardian process kills guests when their host loses contact with the control plane. Report such a kill as
 		// what it is, and not as a crash.
-		if couldBeFencing(s.Ending.Cause) && t.Guardian != nil && t.Guardian.Ended(t.instance, s.Epoch) {
+		if couldBeGuardianKill(s.Ending.Cause) && t.Guardian != nil && t.Guardian.Ended(t.instance, s.Epoch) {
 			s.Ending = Ending{Cause: CauseFenced, Code: "Server.HostLost", Message: "Server.HostLost: the host lost contact with the control " +
 				"plane, and its lease expired"}
 		}
@@ -100,7 +100,7 @@ func (t *task) do(ctx context.Context, s Step) error {
 			if err := os.Remove(t.ConsoleSocket(t.instance)); err != nil && !errors.Is(err, os.ErrNotExist) {
 				return err
 			}
-			if err := os.RemoveAll(t.storeDir()); err != nil {
+			if err := os.RemoveAll(t.instanceStoreDir()); err != nil {
 				return err
 			}
 		}
@@ -113,7 +113,7 @@ func (t *task) do(ctx context.Context, s Step) error {
 
 // couldBeGuardianKill reports whether a guest that seems to have ended for this cause may really have been killed by
 // the guardian, because the host lost contact with the control plane.
-func couldBeFencing(cause string) bool {
+func couldBeGuardianKill(cause string) bool {
 	return cause == CauseCrashed || cause == CauseHost || cause == CauseOutside
 }
 
@@ -142,7 +142,7 @@ func (t *task) accept() error {
 		}
 		// A new guest gets empty temporary disks (its instance store); a guest that already exists keeps their data.
 		if t.o.Guest == nil {
-			if err := os.RemoveAll(t.storeDir()); err != nil {
+			if err := os.RemoveAll(t.instanceStoreDir()); err != nil {
 				return err
 			}
 		}
@@ -166,14 +166,14 @@ func (t *task) ensure(ctx context.Context, op Op) error {
 		if err := t.Volumes.Image(ctx, t.want.GetRootVolume()); err != nil {
 			return err
 		}
-		l.image = true
+		l.imageReady = true
 		t.addEvent(l, StepImage, "")
 	case OpEnsureVolumes:
 		disks, err := t.disks(ctx, t.o.Record.Incoming != nil && !t.o.Record.Incoming.Shared)
 		if err != nil {
 			return err
 		}
-		l.volume = true
+		l.volumesReady = true
 		t.addEvent(l, StepVolume, disks[0].Path)
 	default:
 		if err := t.Network.Apply(ctx, t.want); err != nil {
@@ -193,7 +193,7 @@ func (t *task) ensure(ctx context.Context, op Op) error {
 // addEvent adds an event to the timeline without saving the record. The next save includes the event.
 func (t *task) addEvent(l *bootCache, name, detail string) {
 	at := t.now()
-	t.o.Record.markOnce(name, at, detail)
+	t.o.Record.setEventOnce(name, at, detail)
 	l.pendingEvents = append(l.pendingEvents, TimelineEvent{name, at, detail})
 }
 
@@ -266,7 +266,7 @@ func (t *task) spec(ctx context.Context) (hypervisor.Spec, error) {
 	if err != nil {
 		return hypervisor.Spec{}, err
 	}
-	store, err := t.instanceStore()
+	store, err := t.createInstanceStore()
 	if err != nil {
 		return hypervisor.Spec{}, err
 	}
@@ -328,7 +328,7 @@ func (t *task) resume(ctx context.Context, s Step) error {
 	}
 
 	l := t.cacheFor(t.instance, t.want.GetEpoch())
-	l.resumed = t.now()
+	l.resumedAt = t.now()
 	if !t.o.Record.Resumed {
 		t.o.Record.Resumed = true
 		t.addEvent(l, StepResumed, "")
@@ -384,7 +384,7 @@ func (t *task) recordEnd(e Ending) error {
 		t.o.Record.Ran += t.runTime(t.o.Record)
 	}
 	t.o.Record.Ended = &e
-	t.o.Record.mark(StepStopped, e.At, e.Cause)
+	t.o.Record.setEvent(StepStopped, e.At, e.Cause)
 	t.log().Info("boot ended", "instance_id", t.instance, "boot", t.o.Record.Epoch, "cause", e.Cause, "reason", e.Message)
 
 	if err := t.save(); err != nil {

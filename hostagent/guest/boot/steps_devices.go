@@ -18,7 +18,7 @@ func (t *task) deviceStep(ctx context.Context, s Step) error {
 		r.put(d)
 	case OpForgetDevice:
 		if r.Resuming {
-			r.markDevice(d, deviceUnplugged, t.at)
+			r.setDeviceEvent(d, deviceUnplugged, t.at)
 		}
 		r.remove(d)
 		delete(t.cacheFor(t.instance, t.want.GetEpoch()).fenced, d.id())
@@ -26,12 +26,12 @@ func (t *task) deviceStep(ctx context.Context, s Step) error {
 		// An interface is plugged in with its link down, because its tap (the host's end of it) is not yet behind the
 		// firewall.
 		if _, nic := d.(NIC); nic {
-			return t.plug(ctx, s, hypervisor.Down)
+			return t.setDeviceState(ctx, s, hypervisor.Down)
 		}
-		if err := t.plug(ctx, s, hypervisor.Up); err != nil {
+		if err := t.setDeviceState(ctx, s, hypervisor.Up); err != nil {
 			return err
 		}
-		r.markDevice(d, devicePlugged, t.at)
+		r.setDeviceEvent(d, devicePlugged, t.at)
 	case OpApplyShape:
 		shape := t.Volumes.Shape(d.id())
 		if err := t.Hypervisor.Plug(ctx, t.instance, s.Epoch, hypervisor.Disk{Serial: d.key(), Shape: shape}, hypervisor.Up); err != nil {
@@ -40,10 +40,10 @@ func (t *task) deviceStep(ctx context.Context, s Step) error {
 		t.rememberShape(d.id(), shape)
 		return nil
 	case OpLinkUp:
-		if err := t.plug(ctx, s, hypervisor.Up); err != nil {
+		if err := t.setDeviceState(ctx, s, hypervisor.Up); err != nil {
 			return err
 		}
-		r.markDevice(d, devicePlugged, t.at)
+		r.setDeviceEvent(d, devicePlugged, t.at)
 	case OpUnplug:
 		// Save that the unplug has begun before asking the guest, because the request cannot be taken back. If the
 		// device is attached again meanwhile, the unplug must complete before the device is plugged in again.
@@ -53,37 +53,37 @@ func (t *task) deviceStep(ctx context.Context, s Step) error {
 		}
 		p.Asked = t.at
 		if s.Why != "" {
-			t.markInterfaceLost(s)
+			t.recordInterfaceLost(s)
 		}
 		if err := t.save(); err != nil {
 			return err
 		}
-		return t.plug(ctx, s, hypervisor.Gone)
+		return t.setDeviceState(ctx, s, hypervisor.Gone)
 	case OpForceDetach:
 		// A disk is cut off by closing its file. An interface needs nothing here: an earlier step has set up the host's
 		// network without it, which blocks its traffic.
 		if _, disk := d.(Disk); disk {
-			if err := t.plug(ctx, s, hypervisor.Down); err != nil {
+			if err := t.setDeviceState(ctx, s, hypervisor.Down); err != nil {
 				return err
 			}
 		}
 		r.unplugProgressOf(d).Cut = t.at
-		r.markDevice(d, deviceCutOff, t.at)
+		r.setDeviceEvent(d, deviceCutOff, t.at)
 	case OpRecordStuck:
 		r.unplugProgressOf(d).Stuck = t.at
-		r.markDevice(d, deviceStuck, t.at)
+		r.setDeviceEvent(d, deviceStuck, t.at)
 		t.log().Warn("a guest has not released a detached device", "instance_id", t.instance, "boot", s.Epoch, "device", d.id())
 	}
 	return t.save()
 }
 
 // recordInterfaceLost records that a running guest has lost an interface because its tap was deleted.
-func (t *task) markInterfaceLost(s Step) {
+func (t *task) recordInterfaceLost(s Step) {
 	r := t.o.Record
 	for i := range r.NICs {
 		if n := &r.NICs[i]; n.ID == s.NIC.ID && n.Lost.IsZero() {
 			n.Lost = t.at
-			r.mark(StepInterfaceLost, t.at, n.ID+": "+s.Why)
+			r.setEvent(StepInterfaceLost, t.at, n.ID+": "+s.Why)
 			t.log().Warn("a running guest lost an interface", "instance_id", t.instance, "boot", s.Epoch, "interface", n.ID, "why", s.Why)
 		}
 	}
@@ -91,7 +91,7 @@ func (t *task) markInterfaceLost(s Step) {
 
 // setDeviceState asks the hypervisor to bring the step's device to a state: plugged in and working (Up), plugged in but
 // disconnected (Down), or unplugged (Gone).
-func (t *task) plug(ctx context.Context, s Step, want hypervisor.DeviceState) error {
+func (t *task) setDeviceState(ctx context.Context, s Step, want hypervisor.DeviceState) error {
 	var d hypervisor.Device = s.NIC.forGuest()
 	if s.Disk.ID != "" {
 		disk := hypervisor.Disk{Serial: s.Disk.key()}
@@ -112,7 +112,7 @@ func (t *task) plug(ctx context.Context, s Step, want hypervisor.DeviceState) er
 // disk makes sure that a volume is on this host, and returns its description for the hypervisor.
 func (t *task) disk(ctx context.Context, d Disk) (hypervisor.Disk, error) {
 	disk, err := t.Volumes.Volume(ctx, d.ID)
-	disk.Serial, disk.Name, disk.Shape = d.key(), d.name(), t.Volumes.Shape(d.ID)
+	disk.Serial, disk.Name, disk.Shape = d.key(), d.virtioName(), t.Volumes.Shape(d.ID)
 	disk.Hotplugged = d.Hotplugged
 	return disk, err
 }

@@ -74,7 +74,7 @@ func (w *world) restart() {
 		Hypervisor: watchedHyp{w.hyp, w}, Memories: memories{w}, Volumes: w, Network: w, DataDir: w.dir, RunDir: w.dir,
 		Accel: hypervisor.TCG, Now: func() time.Time { return w.now }, Log: slog.New(slog.DiscardHandler),
 		HostRun: func() string { return fmt.Sprint(w.run) }, ShuttingDown: func(context.Context) bool { return w.down },
-		Offline: func(*agentpb.Boot) Offline { return w.offline },
+		OfflineRestart: func(*agentpb.Boot) Offline { return w.offline },
 	}
 	// Only the agent crashes here, never the machine.
 	w.exec.Records = &fileRecords{dir: filepath.Join(w.dir, "instances"), volatile: true, log: w.exec.Log}
@@ -83,7 +83,7 @@ func (w *world) restart() {
 		if err != nil {
 			panic(err)
 		}
-		w.exec.Records = Simulated(disk)
+		w.exec.Records = SimulatedRecords(disk)
 	}
 }
 
@@ -125,7 +125,7 @@ func (w *world) step(want *agentpb.Boot) (s *agentpb.BootStatus, next time.Durat
 			if w.hookRestart != nil {
 				w.hookRestart()
 			}
-			next = Again
+			next = AgainNow
 		default:
 			panic(r)
 		}
@@ -149,7 +149,7 @@ func (w *world) settle(want *agentpb.Boot) (*agentpb.BootStatus, error) {
 		if next == 0 {
 			return s, nil
 		}
-		if next > Again {
+		if next > AgainNow {
 			w.now = w.now.Add(next)
 		}
 	}

@@ -20,7 +20,7 @@ var ErrNotRunning = errors.New("cannot open the console because the guest is not
 var ErrTooSlow = errors.New("the client is reading the console output too slowly")
 
 // maxBacklog is how many bytes of output are buffered for a slow reader.
-const backlog = 256 << 10
+const maxBacklog = 256 << 10
 
 // serialConns has this process's open console connections, by socket path, and serialConnsMu guards it. QEMU serves
 // only one client at a time, so all sessions of a guest share one connection.
@@ -197,7 +197,7 @@ func (s *Session) add(b []byte) {
 	if s.err != nil {
 		return
 	}
-	if len(s.out)+len(b) > backlog {
+	if len(s.out)+len(b) > maxBacklog {
 		s.err = ErrTooSlow
 	} else {
 		s.out = append(s.out, b...)

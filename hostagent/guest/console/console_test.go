@@ -193,7 +193,7 @@ func TestASlowReaderIsDropped(t *testing.T) {
 	slow, fast := p.attach(t), p.attach(t)
 	guest := p.accept(t)
 	chunk := bytes.Repeat([]byte("x"), 32<<10)
-	const chunks = backlog/(32<<10) + 2
+	const chunks = maxBacklog/(32<<10) + 2
 	for range chunks { // in lockstep, because a free-running reader can also fall behind on a busy machine
 		say(t, guest, string(chunk))
 		if _, err := io.ReadFull(fast, make([]byte, len(chunk))); err != nil {

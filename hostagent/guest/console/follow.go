@@ -23,7 +23,7 @@ func (f *Follower) SkipToEnd(path string) {
 }
 
 // terminalControls matches a terminal's escape sequences, and single control characters other than tab and newline.
-var escapes = regexp.MustCompile(`\x1b\[[0-9;?=]*[ -/]*[@-~]|[\x00-\x08\x0b-\x1f\x7f]`)
+var terminalControls = regexp.MustCompile(`\x1b\[[0-9;?=]*[ -/]*[@-~]|[\x00-\x08\x0b-\x1f\x7f]`)
 
 // Lines returns the complete lines that were added since the last call, as plain text. It reads at most the last
 // MaxTail bytes.
@@ -48,7 +48,7 @@ func (f *Follower) Lines(path string) (out []string, err error) {
 	f.offset += int64(len(text))
 
 	for line := range strings.Lines(string(text)) {
-		if line = strings.TrimRight(escapes.ReplaceAllString(strings.ToValidUTF8(line, "\uFFFD"), ""), " \n"); line != "" {
+		if line = strings.TrimRight(terminalControls.ReplaceAllString(strings.ToValidUTF8(line, "\uFFFD"), ""), " \n"); line != "" {
 			out = append(out, line)
 		}
 	}

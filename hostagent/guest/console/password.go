@@ -28,7 +28,7 @@ func Password(output []byte) string {
 
 		rest := output[at+len("<Password>"):]
 		block, _, closed := bytes.Cut(rest[:min(len(rest), maxPasswordBlock)], []byte("</Password>"))
-		text := string(bytes.Join(bytes.Fields(escapes.ReplaceAll(block, nil)), nil))
+		text := string(bytes.Join(bytes.Fields(terminalControls.ReplaceAll(block, nil)), nil))
 		if _, err := base64.StdEncoding.DecodeString(text); closed && text != "" && err == nil {
 			return text
 		}

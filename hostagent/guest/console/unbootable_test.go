@@ -16,7 +16,7 @@ func TestUnbootable(t *testing.T) {
 		{"it was started again and boots", bios + "SeaBIOS (version 1.16)\r\nBooting from Hard Disk...\r\nWelcome to GRUB!\r\n", ""},
 		{"a guest that talks about it", "$ grep 'No bootable device.' notes\r\nNo bootable device. See below\r\n$ ", ""},
 	} {
-		if got := Unbootable([]byte(c.console)); got != c.want {
+		if got := NoBootDeviceMessage([]byte(c.console)); got != c.want {
 			t.Errorf("%s: %q, want %q", c.reason, got, c.want)
 		}
 	}

@@ -16,7 +16,7 @@ import (
 
 const (
 	// maxBalanceHours limits the balance, and the borrowed surplus, to what a guest earns in this many hours.
-	hoursSaved = 24
+	maxBalanceHours = 24
 	// overdraft is the largest debt of a guest that is not in unlimited mode, as run time of all its vCPUs. The
 	// throttle takes effect some time after the last credit is spent. The guest repays what it used meanwhile, so that
 	// it cannot gain from the delay.
@@ -43,7 +43,7 @@ func (a *account) advance(b *agentpb.Boot, period, used time.Duration) (charged 
 
 	fromLaunch := min(a.Launch, used.Minutes())
 	a.Launch -= fromLaunch
-	before, most := a.Earned, terms.PerHour*hoursSaved
+	before, most := a.Earned, terms.PerHour*maxBalanceHours
 	a.Earned = min(a.Earned+terms.PerHour*period.Hours()-(used.Minutes()-fromLaunch), most)
 
 	allowance := overdraft.Minutes() * float64(b.Vcpus)

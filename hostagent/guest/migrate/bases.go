@@ -20,7 +20,7 @@ type Bases interface {
 
 // errBasesUnsupported is the destination's refusal of a source that does not support bases. That source would send only
 // its files of differences, which are relative to other data than the snapshots on this host.
-var errNoChanges = errors.New("the source host cannot send the changes since a replica")
+var errBasesUnsupported = errors.New("the source host cannot send the changes since a replica")
 
 // basesOf returns, by volume ID, the base snapshots of an incoming guest's volumes. The destination names the bases,
 // because it chose them when it created its files of the volumes.

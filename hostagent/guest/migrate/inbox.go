@@ -75,7 +75,7 @@ type Inbox struct {
 func (m *Mover) OpenInbox(ctx context.Context, at *agentpb.PeerRepository, snapshot string) (Inbox, error) {
 	remote := &remoteInbox{remoteBlobs: &remoteBlobs{peers: m.Peers, remote: at}}
 	// Deleting a blob that does not exist checks the permission to write, and returns the free space.
-	probe, err := remote.change(ctx, blobRequest{Delete: snapshot + "/probe"})
+	probe, err := remote.sendWrite(ctx, blobRequest{Delete: snapshot + "/probe"})
 	if err != nil {
 		remote.close()
 		return Inbox{}, err
@@ -100,12 +100,12 @@ type remoteInbox struct {
 
 // write is sendWrite for callers that do not need the response.
 func (r *remoteInbox) write(ctx context.Context, in blobRequest) error {
-	_, err := r.change(ctx, in)
+	_, err := r.sendWrite(ctx, in)
 	return err
 }
 
 // sendWrite sends a write request, and checks that the same agent process has answered all writes.
-func (r *remoteInbox) change(ctx context.Context, in blobRequest) (response, error) {
+func (r *remoteInbox) sendWrite(ctx context.Context, in blobRequest) (response, error) {
 	out, _, err := r.requestWithRetry(ctx, in)
 	if err != nil {
 		return out, err

@@ -211,7 +211,7 @@ func (m *Mover) Send(ctx context.Context, b *agentpb.Boot) (hypervisor.SentGuest
 	defer other.close()
 
 	// QEMU connects to local sockets, and its memory and disk streams are relayed from there.
-	for name, path := range streams(route) {
+	for name, path := range socketsByStream(route) {
 		stop, err := m.forward(ctx, b, name, path, cancel)
 		if err != nil {
 			return nil, err
@@ -219,7 +219,7 @@ func (m *Mover) Send(ctx context.Context, b *agentpb.Boot) (hypervisor.SentGuest
 		defer stop()
 	}
 
-	s, err := m.Hypervisor.Send(ctx, b.InstanceId, b.Epoch, route, receiver{m, b, other})
+	s, err := m.Hypervisor.Send(ctx, b.InstanceId, b.Epoch, route, remoteReceiver{m, b, other})
 	if err != nil && ctx.Err() != nil {
 		err = errors.Join(context.Cause(ctx), err)
 	}
@@ -243,14 +243,14 @@ func (m *Mover) open(ctx context.Context, b *agentpb.Boot, stream string) (net.C
 
 // remoteReceiver implements hypervisor.Receiver on the source, by forwarding the hypervisor's requests to the
 // destination host.
-type receiver struct {
+type remoteReceiver struct {
 	m           *Mover
 	b           *agentpb.Boot // the boot that is migrating
 	destination *controlClient
 }
 
 // Prepare sends the guest's description to the destination, which starts a QEMU that waits for the guest.
-func (r receiver) Prepare(ctx context.Context, o hypervisor.Offer) (hypervisor.Answer, error) {
+func (r remoteReceiver) Prepare(ctx context.Context, o hypervisor.Offer) (hypervisor.Answer, error) {
 	failpoint.Hit("move.before.prepare")
 	out, err := r.destination.call(ctx, prepareTimeout, request{Offer: &o, Changes: r.m.Bases != nil})
 	failpoint.Hit("move.after.prepare")
@@ -265,7 +265,7 @@ func (r receiver) Prepare(ctx context.Context, o hypervisor.Offer) (hypervisor.A
 
 // Finish tells the destination that the transfer is complete or cancelled. After a complete transfer the guest is
 // paused, so its tracked connections and CPU credits are final, and are sent along.
-func (r receiver) Finish(ctx context.Context, cookie []byte, cancelled bool) error {
+func (r remoteReceiver) Finish(ctx context.Context, cookie []byte, cancelled bool) error {
 	in := request{Finish: true, Cookie: cookie, Cancelled: cancelled}
 	if !cancelled && r.m.Flows != nil {
 		var err error
@@ -288,14 +288,14 @@ func (m *Mover) Serve(ctx context.Context) error {
 		defer c.Close()
 		stop := context.AfterFunc(ctx, func() { c.Close() })
 		defer stop()
-		if err := m.accept(ctx, host, c); err != nil && ctx.Err() == nil {
+		if err := m.serveStream(ctx, host, c); err != nil && ctx.Err() == nil {
 			m.Log.Warn("a migration stream failed", "host_id", host, "err", err)
 		}
 	})
 }
 
 // serveStream serves one connection from host. The connection's first message says which stream it carries.
-func (m *Mover) accept(ctx context.Context, host string, c net.Conn) error {
+func (m *Mover) serveStream(ctx context.Context, host string, c net.Conn) error {
 	var h hello
 	_ = c.SetReadDeadline(time.Now().Add(10 * time.Second))
 	if err := readFrame(c, &h); err != nil {
@@ -331,7 +331,7 @@ func (m *Mover) accept(ctx context.Context, host string, c net.Conn) error {
 	}
 
 	// Relay a memory or disk stream to the socket on which the incoming QEMU listens.
-	path := streams(route)[h.Stream]
+	path := socketsByStream(route)[h.Stream]
 	if path == "" {
 		return fmt.Errorf("unknown stream %q", h.Stream)
 	}
@@ -369,7 +369,7 @@ func (m *Mover) serveControl(ctx context.Context, c net.Conn, e *incomingGuest, 
 		var out response
 		switch {
 		case in.Offer != nil && !in.Changes && len(bases) > 0:
-			out.Error = errNoChanges.Error()
+			out.Error = errBasesUnsupported.Error()
 		case in.Offer != nil && guest == nil:
 			failpoint.Hit("receive.before.prepare")
 			arriving, err := m.Hypervisor.Receive(ctx, e.spec, route, *in.Offer)

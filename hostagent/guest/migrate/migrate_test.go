@@ -232,7 +232,7 @@ func TestWhoMayBring(t *testing.T) {
 		})
 	}
 	p := newPair(t)
-	bare, err := tls.Dial("tcp", p.boot.To.Address, &tls.Config{InsecureSkipVerify: true, NextProtos: []string{proto}})
+	bare, err := tls.Dial("tcp", p.boot.To.Address, &tls.Config{InsecureSkipVerify: true, NextProtos: []string{alpnProtocol}})
 	if err == nil { // TLS 1.3: the refusal comes with the first answer
 		_, err = io.ReadFull(bare, make([]byte, 1))
 	}

@@ -167,7 +167,7 @@ func (o *controlClient) call(ctx context.Context, limit time.Duration, in reques
 }
 
 // socketsByStream returns the paths of a migration's unix sockets, by stream name.
-func streams(r hypervisor.Route) map[string]string {
+func socketsByStream(r hypervisor.Route) map[string]string {
 	out := map[string]string{}
 	if r.Memory != "" {
 		out[streamMemory] = r.Memory
@@ -180,7 +180,7 @@ func streams(r hypervisor.Route) map[string]string {
 
 // removeSockets deletes the files of a migration's unix sockets, if they exist.
 func removeSockets(r hypervisor.Route) error {
-	for _, path := range streams(r) {
+	for _, path := range socketsByStream(r) {
 		if err := os.Remove(path); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}

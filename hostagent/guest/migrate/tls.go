@@ -16,7 +16,7 @@ import (
 )
 
 // alpnProtocol is the protocol name that agents negotiate in the TLS handshake (ALPN).
-const proto = "mica-migrate/1"
+const alpnProtocol = "mica-migrate/1"
 
 // TLS implements Peers with mutual TLS. Each side identifies the other host by its certificate.
 type TLS struct {
@@ -66,7 +66,7 @@ func (t *TLS) Serve(ctx context.Context, accept func(host string, c net.Conn)) e
 // pass.
 func (t *TLS) handshake(ctx context.Context, c net.Conn) (string, net.Conn, error) {
 	host := ""
-	conn := tls.Server(c, t.Member.PeerServerConfig(proto, func(who pki.Identity) error {
+	conn := tls.Server(c, t.Member.PeerServerConfig(alpnProtocol, func(who pki.Identity) error {
 		host = who.ID
 		return t.checkPeer(who)
 	}))
@@ -97,7 +97,7 @@ func (t *TLS) Dial(ctx context.Context, host, address string) (net.Conn, error) 
 
 	d := tls.Dialer{
 		NetDialer: &net.Dialer{Control: setAckTimeout, KeepAliveConfig: keepAlive},
-		Config: t.Member.PeerClientConfig(proto, func(who pki.Identity) error {
+		Config: t.Member.PeerClientConfig(alpnProtocol, func(who pki.Identity) error {
 			if err := t.checkPeer(who); err != nil {
 				return err
 			}

@@ -111,7 +111,7 @@ func (c claim) answers(a probeSource) bool { return bytes.Equal(c.to, a.mac) }
 // socketFilter returns a BPF program, which the kernel runs on every frame that the guest sends, so that other traffic
 // is never copied to this process. It passes ARP replies and neighbour advertisements. With withRequests, it also
 // passes ARP requests and neighbour solicitations.
-func filter(withRequests bool) ([]bpf.RawInstruction, error) {
+func socketFilter(withRequests bool) ([]bpf.RawInstruction, error) {
 	var firstOperation, firstType uint32 = arpReply, neighbourAdvertisement
 	if withRequests {
 		firstOperation, firstType = arpRequest, neighbourSolicitation

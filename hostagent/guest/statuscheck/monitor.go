@@ -96,14 +96,14 @@ func (m *Monitor) Track(g Guest) *agentpb.StatusCheck {
 	}
 
 	if !g.Booted.Equal(t.Booted) {
-		t.verdict.boot()
+		t.verdict.recordBoot()
 		t.stale = true
 	}
 	t.Guest = g
 
 	// A simulated guest boots at once, so it passes the check in its first report. A later change of the result would
 	// cost a write to the cluster's database for each launch.
-	if m.cfg.NewProbe == nil && (simulated{}).Ask(g.Boot) == Answered {
+	if m.cfg.NewProbe == nil && (simulatedProbe{}).Ask(g.Boot) == Answered {
 		t.verdict.add(Answered, 0, g.HasCD)
 	}
 	if t.verdict.awaitsFirstAnswer() {
@@ -151,7 +151,7 @@ func (m *Monitor) Run(ctx context.Context) {
 		}
 
 		m.closeEnded()
-		waiting := m.round(all)
+		waiting := m.probeGuests(all)
 
 		if !backoff.Sleep(ctx, bootInterval) {
 			return
@@ -170,13 +170,13 @@ func (m *Monitor) Run(ctx context.Context) {
 
 // probeGuests probes every guest if all is set, and else only the guests whose first answer is still expected. It
 // reports whether any first answer is still expected.
-func (m *Monitor) round(all bool) (waiting bool) {
+func (m *Monitor) probeGuests(all bool) (waiting bool) {
 	m.mu.Lock()
 	guests := slices.Collect(maps.Values(m.guests))
 	m.mu.Unlock()
 
 	for _, t := range guests {
-		if m.ask(t, all) {
+		if m.probeIfDue(t, all) {
 			waiting = true
 		}
 	}
@@ -185,7 +185,7 @@ func (m *Monitor) round(all bool) (waiting bool) {
 
 // probeIfDue probes a guest if all is set or the guest's first answer is still expected. It reports whether that answer
 // is still expected afterwards.
-func (m *Monitor) ask(t *trackedGuest, all bool) (waits bool) {
+func (m *Monitor) probeIfDue(t *trackedGuest, all bool) (waits bool) {
 	m.mu.Lock()
 	b, stale, due := t.Boot, t.stale, all || t.verdict.awaitsFirstAnswer()
 	if due {
@@ -225,7 +225,7 @@ func (m *Monitor) ask(t *trackedGuest, all bool) (waits bool) {
 
 func (m *Monitor) newProbe() Probe {
 	if m.cfg.NewProbe == nil {
-		return simulated{}
+		return simulatedProbe{}
 	}
 	return m.cfg.NewProbe()
 }
@@ -263,10 +263,10 @@ func (m *Monitor) closeAll() {
 
 // simulatedProbe is the probe of a simulated guest, which has no network. The guest answers unless the control plane
 // has told it to simulate a hang.
-type simulated struct{}
+type simulatedProbe struct{}
 
 // Ask implements Probe.
-func (simulated) Ask(b *agentpb.Boot) Reply {
+func (simulatedProbe) Ask(b *agentpb.Boot) Reply {
 	if b.GetProbeSettings().GetSimulateHang() {
 		return Silent
 	}
@@ -274,4 +274,4 @@ func (simulated) Ask(b *agentpb.Boot) Reply {
 }
 
 // Close implements Probe.
-func (simulated) Close() {}
+func (simulatedProbe) Close() {}

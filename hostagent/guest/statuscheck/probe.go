@@ -45,12 +45,12 @@ func (n Network) NewProbe() Probe { return &tapProbe{network: n} }
 
 // tapProbe probes a guest on each of its interfaces. Many guests configure only some of them, so one answer is enough.
 type tapProbe struct {
-	network Network
-	ports   []*port // one for each interface with an open socket
+	network    Network
+	interfaces []*interfaceProbe // one for each interface with an open socket
 }
 
 // interfaceProbe is the socket and state with which one of a guest's network interfaces is probed.
-type port struct {
+type interfaceProbe struct {
 	id     string           // the interface's ID
 	socket socket           // on the interface's tap
 	source probeSource      // the addresses from which the requests are sent
@@ -63,7 +63,7 @@ type port struct {
 
 // Ask returns what the replies to the earlier requests say about the guest, and sends new requests on each interface.
 func (p *tapProbe) Ask(b *agentpb.Boot) Reply {
-	p.ports = slices.DeleteFunc(p.ports, func(o *port) bool {
+	p.interfaces = slices.DeleteFunc(p.interfaces, func(o *interfaceProbe) bool {
 		gone := !slices.ContainsFunc(b.Interfaces, func(i *agentpb.Interface) bool { return i.Id == o.id })
 		if gone {
 			o.socket.close()
@@ -73,10 +73,10 @@ func (p *tapProbe) Ask(b *agentpb.Boot) Reply {
 
 	var heard, failed, proven, onLAN bool
 	for _, i := range b.Interfaces {
-		o, err := p.portOf(i)
+		o, err := p.probeFor(i)
 		if err == nil {
-			heard = o.listen(i) || heard
-			err = o.ask(i)
+			heard = o.readFrames(i) || heard
+			err = o.sendRequests(i)
 		}
 		if err != nil {
 			p.network.Log.Debug("cannot probe a guest", "instance_id", b.InstanceId, "interface", i.Id, "err", err)
@@ -104,16 +104,16 @@ func (p *tapProbe) Ask(b *agentpb.Boot) Reply {
 
 // Close implements Probe.
 func (p *tapProbe) Close() {
-	for _, o := range p.ports {
+	for _, o := range p.interfaces {
 		o.socket.close()
 	}
-	p.ports = nil
+	p.interfaces = nil
 }
 
 // probeFor returns an interface's probe, and opens its socket if necessary.
-func (p *tapProbe) portOf(i *agentpb.Interface) (*port, error) {
-	if at := slices.IndexFunc(p.ports, func(o *port) bool { return o.id == i.Id }); at >= 0 {
-		return p.ports[at], nil
+func (p *tapProbe) probeFor(i *agentpb.Interface) (*interfaceProbe, error) {
+	if at := slices.IndexFunc(p.interfaces, func(o *interfaceProbe) bool { return o.id == i.Id }); at >= 0 {
+		return p.interfaces[at], nil
 	}
 
 	mac, err := net.ParseMAC(i.Mac)
@@ -121,11 +121,11 @@ func (p *tapProbe) portOf(i *agentpb.Interface) (*port, error) {
 		return nil, err
 	}
 
-	namespace, askerOf := plan.NamespaceName(p.network.Prefix, i.VpcId), p.network.routerOf
+	namespace, askerOf := plan.NamespaceName(p.network.Prefix, i.VpcId), p.network.routerSource
 	if i.Lan != nil {
-		namespace, askerOf = plan.LANNamespaceName(p.network.Prefix), p.network.bridgeOf
+		namespace, askerOf = plan.LANNamespaceName(p.network.Prefix), p.network.lanSource
 	}
-	o := &port{id: i.Id, mac: mac}
+	o := &interfaceProbe{id: i.Id, mac: mac}
 	if o.source, err = askerOf(i); err != nil {
 		return nil, err
 	}
@@ -134,22 +134,22 @@ func (p *tapProbe) portOf(i *agentpb.Interface) (*port, error) {
 	if err != nil {
 		return nil, err
 	}
-	p.ports = append(p.ports, o)
+	p.interfaces = append(p.interfaces, o)
 	return o, nil
 }
 
 // drop closes and forgets an interface's probe. If the tap was deleted and created again, the next Ask then opens the
 // new tap.
 func (p *tapProbe) drop(id string) {
-	if at := slices.IndexFunc(p.ports, func(o *port) bool { return o.id == id }); at >= 0 {
-		p.ports[at].socket.close()
-		p.ports = slices.Delete(p.ports, at, at+1)
+	if at := slices.IndexFunc(p.interfaces, func(o *interfaceProbe) bool { return o.id == id }); at >= 0 {
+		p.interfaces[at].socket.close()
+		p.interfaces = slices.Delete(p.interfaces, at, at+1)
 	}
 }
 
 // routerSource returns the addresses of the subnet's router, as the source of probes. The guest already knows the
 // router, so the requests add no entry to its ARP or neighbour cache.
-func (n Network) routerOf(i *agentpb.Interface) (probeSource, error) {
+func (n Network) routerSource(i *agentpb.Interface) (probeSource, error) {
 	for _, s := range n.VPC(i.VpcId).AllSubnets() {
 		if s.Id != i.SubnetId {
 			continue
@@ -174,7 +174,7 @@ func (n Network) routerOf(i *agentpb.Interface) (probeSource, error) {
 
 // lanSource returns the source addresses of probes for an interface on a LAN. The MAC address is that of the
 // interface's bridge, so that the bridge takes the replies itself and does not flood them to the LAN.
-func (n Network) bridgeOf(i *agentpb.Interface) (probeSource, error) {
+func (n Network) lanSource(i *agentpb.Interface) (probeSource, error) {
 	port, planned := n.LANPort(i.Id)
 	if !planned {
 		return probeSource{}, fmt.Errorf("%s has no bridge yet", i.Id)
@@ -184,7 +184,7 @@ func (n Network) bridgeOf(i *agentpb.Interface) (probeSource, error) {
 
 // readFrames reads the frames that arrived since the previous probe, and reports whether they show that the guest is
 // alive. That takes a reply to a probe or, on a LAN, any frame in which the guest claims an IP address.
-func (o *port) listen(i *agentpb.Interface) (heard bool) {
+func (o *interfaceProbe) readFrames(i *agentpb.Interface) (heard bool) {
 	var buffer [headersLength]byte
 	for range maxFrames {
 		frame := o.socket.receive(buffer[:])
@@ -209,7 +209,7 @@ func (o *port) listen(i *agentpb.Interface) (heard bool) {
 
 // learn remembers an address that the guest uses on a LAN. It ignores frames from other MAC addresses, which come from
 // the guest's containers.
-func (o *port) learn(c claim) {
+func (o *interfaceProbe) learn(c claim) {
 	if !bytes.Equal(c.from, o.mac) {
 		return
 	}
@@ -220,7 +220,7 @@ func (o *port) learn(c claim) {
 
 // sendRequests sends a request for each address that the guest should have. On a LAN where no address is known yet, it
 // only checks that the tap still exists.
-func (o *port) ask(i *agentpb.Interface) error {
+func (o *interfaceProbe) sendRequests(i *agentpb.Interface) error {
 	targets := o.learned
 	if i.Lan == nil {
 		targets = assignedAddresses(i)

@@ -51,7 +51,7 @@ func (s socket) bind(link string, withRequests bool) error {
 		return fmt.Errorf("look up the link's index: %w", err)
 	}
 
-	instructions, err := filter(withRequests)
+	instructions, err := socketFilter(withRequests)
 	if err != nil {
 		return err
 	}

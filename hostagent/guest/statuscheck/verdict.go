@@ -47,7 +47,7 @@ type verdict struct {
 }
 
 // recordBoot records that the guest has started or rebooted.
-func (v *verdict) boot() {
+func (v *verdict) recordBoot() {
 	// The time limit starts again only if the guest was not already failing to answer since a boot. A guest in a reboot
 	// loop thus fails the check.
 	if v.result != agentpb.StatusCheck_BOOTING && v.result != agentpb.StatusCheck_NEVER_ANSWERED {

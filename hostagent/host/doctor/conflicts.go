@@ -65,7 +65,7 @@ func (h *host) closedChains(c *Check, prefix string, selected func(kernel.Filter
 
 	const groupsNote = "security groups still apply"
 	for _, f := range chains {
-		if !f.Closed || f.Ours || f.Hook != "forward" || !selected(f) {
+		if !f.DropsByDefault || f.MentionsMicaLinks || f.Hook != "forward" || !selected(f) {
 			continue
 		}
 		names = append(names, f.String())

@@ -130,14 +130,14 @@ func TestOtherFirewalls(t *testing.T) {
 		return &host{root: t.TempDir(), chains: func(string) ([]kernel.FilterChain, error) { return []kernel.FilterChain{c}, nil }}
 	}
 	cfg := Config{Prefix: "mica"}
-	closed := kernel.FilterChain{Family: "inet", Table: "filter", Name: "forward", Hook: "forward", Closed: true}
+	closed := kernel.FilterChain{Family: "inet", Table: "filter", Name: "forward", Hook: "forward", DropsByDefault: true}
 	expect(t, chain(closed).otherFirewalls(t.Context(), cfg), Fail, "inet filter forward drops", `nft insert rule inet filter forward iifname 'mica-*' accept`)
 	firewalld := closed
 	firewalld.Table, firewalld.Name = "firewalld", "filter_FORWARD"
 	expect(t, chain(firewalld).otherFirewalls(t.Context(), cfg), Fail, "inet firewalld filter_FORWARD", "--zone=mica --add-interface=mica-+")
 	for name, change := range map[string]func(*kernel.FilterChain){
-		"open":                        func(c *kernel.FilterChain) { c.Closed = false },
-		"with a rule for guests":      func(c *kernel.FilterChain) { c.Ours = true },
+		"open":                        func(c *kernel.FilterChain) { c.DropsByDefault = false },
+		"with a rule for guests":      func(c *kernel.FilterChain) { c.MentionsMicaLinks = true },
 		"for what comes to the host":  func(c *kernel.FilterChain) { c.Hook = "input" },
 		"that iptables' check judges": func(c *kernel.FilterChain) { c.Family = "ip" },
 		"for IPv6 only":               func(c *kernel.FilterChain) { c.Family = "ip6" },

@@ -219,7 +219,7 @@ const (
 // forwardInChain lets guests' packets through a chain of nftables.
 func forwardInChain(chain, prefix string) Command {
 	return nftForward.command("nft insert rule %[1]s iifname '%[2]s*' accept; nft insert rule %[1]s oifname '%[2]s*' accept",
-		chain, plan.GatewayPattern(prefix))
+		chain, plan.GatewayNamePrefix(prefix))
 }
 
 // separateNetworks drops what is forwarded from the first device of each pair to the second. The rules name both devices, so
@@ -237,7 +237,7 @@ func separateNetworks(v ipVersion, pairs [][2]string) Command {
 func forwardInFirewalld(prefix string) Command {
 	return firewalldForward.command("%[1]s --new-zone=%[2]s; %[1]s --zone=%[2]s --set-target=ACCEPT; %[1]s --zone=%[2]s --add-interface=%[3]s+; "+
 		"%[1]s --new-policy=to-%[2]s; %[4]s --add-ingress-zone=ANY; %[4]s --add-egress-zone=%[2]s; %[4]s --set-target=ACCEPT; firewall-cmd --reload",
-		permanent, prefix, plan.GatewayPattern(prefix), permanent+" --policy=to-"+prefix)
+		permanent, prefix, plan.GatewayNamePrefix(prefix), permanent+" --policy=to-"+prefix)
 }
 
 const permanent = "firewall-cmd --permanent"
@@ -245,7 +245,7 @@ const permanent = "firewall-cmd --permanent"
 // closeTrusted undoes what older releases advised for firewalld. forwardInFirewalld must follow it.
 func closeTrusted(prefix string) Command {
 	return firewalldTrusted.command("%[1]s --delete-policy=to-guests; %[1]s --zone=trusted --remove-interface=%[2]s+",
-		permanent, plan.GatewayPattern(prefix))
+		permanent, plan.GatewayNamePrefix(prefix))
 }
 
 // openPorts admits the neighbours of an interface to some ports. It also returns a note, which may be empty.

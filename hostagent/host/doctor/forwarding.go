@@ -15,7 +15,7 @@ import (
 // forwarding reports IPv4 forwarding that something has turned off while guests need it.
 func (h *host) forwarding(_ context.Context, cfg Config) Check {
 	c := Check{Name: "forwarding", Status: Pass, Detail: "net.ipv4.ip_forward is 1"}
-	toGuests := func(r route) bool { return strings.HasPrefix(r.link, plan.GatewayPattern(cfg.Prefix)) }
+	toGuests := func(r route) bool { return strings.HasPrefix(r.link, plan.GatewayNamePrefix(cfg.Prefix)) }
 
 	switch {
 	case h.read("/proc/sys/net/ipv4/ip_forward") == "1":
@@ -79,7 +79,7 @@ var anyDropRule = regexp.MustCompile("^" + fmt.Sprintf(dropRule, `\S+`, `\S+`) +
 // openRoutes returns the owner's devices, and the pairs of them between which packets are forwarded. There are no pairs if
 // the owner asks for forwarding, or if a firewall or a program such as libvirt has rules for it.
 func (h *host) openRoutes(ctx context.Context, v ipVersion, prefix string) (devices []string, open [][2]string, err error) {
-	micaDevice := strings.TrimSuffix(plan.GatewayPattern(prefix), "-") // the names of all of Mica's devices begin with it
+	micaDevice := strings.TrimSuffix(plan.GatewayNamePrefix(prefix), "-") // the names of all of Mica's devices begin with it
 	addresses, err := h.run(ctx, "ip", fmt.Sprint(-v.number), "-o", "address", "show", "up", "scope", "global")
 	if err != nil {
 		return nil, nil, fmt.Errorf("ip address: %w: %s", err, addresses)
@@ -120,7 +120,7 @@ func (h *host) nftFiltersForwarding(v ipVersion, prefix string) bool {
 	chains, _ := h.filterChains(prefix) // otherFirewalls reports the error
 	return slices.ContainsFunc(chains, func(f kernel.FilterChain) bool {
 		applies := f.Family == "inet" || (f.Family == v.family && f.Name != "FORWARD")
-		return applies && f.Hook == "forward" && (f.Closed || !f.Empty)
+		return applies && f.Hook == "forward" && (f.DropsByDefault || !f.Empty)
 	})
 }
 

@@ -27,7 +27,7 @@ func (h *host) acceleration(ctx context.Context, cfg Config) Check {
 	c := Check{Name: "acceleration"}
 	measure := func() (accel.Result, error) { return accel.Measure(ctx, cfg.QEMU, cfg.Accel) }
 	if cfg.AccelCache != "" {
-		measure = func() (accel.Result, error) { return accel.Cached(ctx, cfg.AccelCache, cfg.QEMU, cfg.Accel) }
+		measure = func() (accel.Result, error) { return accel.MeasureCached(ctx, cfg.AccelCache, cfg.QEMU, cfg.Accel) }
 	}
 	r, err := measure()
 	switch {

@@ -221,7 +221,7 @@ func hexAddr(s string) (netip.Addr, bool) {
 // which discards traffic to unused addresses.
 func (h *host) overlaps(p netip.Prefix, prefix string) (names []string) {
 	for _, r := range h.routes() {
-		if r.dst.Overlaps(p) && r.link != "*" && !strings.HasPrefix(r.link, plan.GatewayPattern(prefix)) {
+		if r.dst.Overlaps(p) && r.link != "*" && !strings.HasPrefix(r.link, plan.GatewayNamePrefix(prefix)) {
 			names = append(names, fmt.Sprintf("%v on %s", r.dst, r.link))
 		}
 	}
@@ -259,7 +259,7 @@ func (h *host) publicPool(ctx context.Context, cfg Config) Check {
 	// VPNs have their own routing tables, which take precedence over the table that was checked above.
 	to, outside := h.deviceTo(ctx, cfg.PublicPool.Addr().Next()), h.deviceTo(ctx, somewhere)
 	ours := slices.ContainsFunc(h.routes(), func(r route) bool { return r.dst == cfg.PublicPool.Masked() })
-	if to != "" && !strings.HasPrefix(to, plan.GatewayPattern(cfg.Prefix)) && (to != outside || ours) {
+	if to != "" && !strings.HasPrefix(to, plan.GatewayNamePrefix(cfg.Prefix)) && (to != outside || ours) {
 		c.Status = Fail
 		c.Detail = fmt.Sprintf("%v is routed to %s by another routing table (see ip rule; ip route show table all): "+
 			"this host cannot reach its guests", cfg.PublicPool, to)

@@ -12,7 +12,7 @@ func (h *host) portLock(_ context.Context, _ Config) Check {
 	c := Check{Name: "locked bridge ports", Status: Pass, Detail: "works in a test namespace"}
 	try := h.locks
 	if try == nil {
-		try = kernel.LocksPorts
+		try = kernel.CanLockPorts
 	}
 	locks, err := try()
 	switch {

@@ -39,11 +39,11 @@ const (
 // CPUTimeLimit is how much CPU time the probe may use under KVM. With working KVM, the guest needs tens of
 // milliseconds, and most of the probe's time goes to starting QEMU. CPU time is measured because, unlike wall time, it
 // hardly grows on a busy host or with a cold disk cache.
-const Limit = 3 * time.Second
+const CPUTimeLimit = 3 * time.Second
 
 // attemptTimeouts is the wall time that each attempt of the probe may take. If the first attempt times out on a cold
 // disk cache, it has loaded QEMU's files for the second.
-var attemptTimeouts = []time.Duration{Limit, 5 * Limit}
+var attemptTimeouts = []time.Duration{CPUTimeLimit, 5 * CPUTimeLimit}
 
 // rhelQEMU is where Red Hat's distributions install QEMU, outside of PATH.
 var rhelQEMU = "/usr/libexec/qemu-kvm" // tests override it
@@ -72,7 +72,7 @@ var (
 	ErrUnusable = errors.New("KVM is not usable")
 	// errCPUTime is an ErrTooSlow for a probe that used too much CPU time. A busy host cannot cause that, so it proves
 	// that KVM is slow.
-	errCPUTime = fmt.Errorf("%w: the probe was stopped after %v of CPU time", ErrTooSlow, Limit)
+	errCPUTime = fmt.Errorf("%w: the probe was stopped after %v of CPU time", ErrTooSlow, CPUTimeLimit)
 )
 
 // Program returns the QEMU binary for guests of an architecture. qemu is the program that the operator has configured.
@@ -169,7 +169,7 @@ func Probe(ctx context.Context, qemu string, mode Mode, limit time.Duration) (ti
 	var usedUp atomic.Bool
 	if mode == KVM {
 		go func() {
-			if waitForCPUTime(probing, cmd.Process.Pid, Limit) {
+			if waitForCPUTime(probing, cmd.Process.Pid, CPUTimeLimit) {
 				usedUp.Store(true)
 				cancel()
 			}
@@ -233,7 +233,7 @@ type cachedResult struct {
 // A probe that ran out of CPU time is not repeated until the host reboots, or QEMU or /dev/kvm changes. No other
 // failure is cached. Once KVM has passed on this host, a slow probe no longer selects TCG, and every failure is
 // reported as Degraded.
-func Cached(ctx context.Context, file, qemu string, mode Mode) (Result, error) {
+func MeasureCached(ctx context.Context, file, qemu string, mode Mode) (Result, error) {
 	qemu = Program(probeArch, qemu)
 	now := cachedResult{Boot: bootID(), Device: fileFingerprint(kvmDevice), QEMU: qemu + " " + fileFingerprint(lookPath(qemu)), Mode: mode}
 	if b, err := os.ReadFile(file); err == nil {
@@ -254,7 +254,7 @@ func Cached(ctx context.Context, file, qemu string, mode Mode) (Result, error) {
 	case r.probeErr == nil && !hadKVM:
 		return r, writeCacheFile(passed, nil)
 	case r.probeErr != nil && hadKVM:
-		return degraded(r), nil
+		return markDegraded(r), nil
 	case !errors.Is(r.probeErr, errCPUTime):
 		return r, nil
 	}
@@ -269,7 +269,7 @@ func Cached(ctx context.Context, file, qemu string, mode Mode) (Result, error) {
 
 // markDegraded adjusts the result of a failed probe for a host on which KVM has worked before. If the probe was only
 // slow, KVM is still used.
-func degraded(r Result) Result {
+func markDegraded(r Result) Result {
 	r.Degraded = true
 	if errors.Is(r.probeErr, ErrTooSlow) {
 		r.Accel, r.Reason = KVM, fmt.Sprintf("KVM is used because it worked on this host before, but the probe failed (%v)", r.probeErr)

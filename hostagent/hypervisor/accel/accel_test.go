@@ -106,7 +106,7 @@ func TestMeasureThisHost(t *testing.T) {
 
 func TestSlowResultsAreRemembered(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "accel.json")
-	now := cachedResult{Boot: bootID(), Device: fileFingerprint(kvmDevice), Mode: Auto, Result: Result{Accel: TCG, Duration: Limit, Reason: "remembered"}}
+	now := cachedResult{Boot: bootID(), Device: fileFingerprint(kvmDevice), Mode: Auto, Result: Result{Accel: TCG, Duration: CPUTimeLimit, Reason: "remembered"}}
 	program := stub(t, "exit 1")
 	now.QEMU = program + " " + fileFingerprint(program)
 	save := func(c cachedResult) {
@@ -124,14 +124,14 @@ func TestSlowResultsAreRemembered(t *testing.T) {
 		c := now
 		change(&c)
 		save(c)
-		r, err := Cached(t.Context(), file, program, Auto)
+		r, err := MeasureCached(t.Context(), file, program, Auto)
 		if err != nil || (r.Reason == "remembered") != (name == "") {
 			t.Errorf("after a change of %q: %+v, %v", name, r, err)
 		}
 	}
 	// A quickly obtained result is not cached.
 	require.NoError(t, os.Remove(file))
-	if _, err := Cached(t.Context(), file, program, Auto); err != nil {
+	if _, err := MeasureCached(t.Context(), file, program, Auto); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := os.Stat(file); !errors.Is(err, os.ErrNotExist) {

@@ -11,7 +11,7 @@ import (
 )
 
 // Stand-ins for QEMU that hang need not be waited for as long as a real one.
-func init() { attemptTimeouts = []time.Duration{time.Second, Limit} }
+func init() { attemptTimeouts = []time.Duration{time.Second, CPUTimeLimit} }
 
 // host is a machine whose /dev/kvm opens, and whose QEMU runs a script that the test can change.
 type host struct {
@@ -30,7 +30,7 @@ func newHost(t *testing.T) *host {
 func (h *host) start(script string, want Mode, degraded bool) {
 	h.t.Helper()
 	require.NoError(h.t, os.WriteFile(h.qemu+".script", []byte(script), 0o600))
-	r, err := Cached(h.t.Context(), h.cache, h.qemu, Auto)
+	r, err := MeasureCached(h.t.Context(), h.cache, h.qemu, Auto)
 	if err != nil || r.Accel != want || r.Degraded != degraded {
 		h.t.Fatalf("with %q: %+v, %v; want %s, degraded: %t", script, r, err, want, degraded)
 	}

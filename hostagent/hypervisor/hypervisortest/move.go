@@ -66,11 +66,11 @@ func (r *receiver) Finish(ctx context.Context, cookie []byte, cancelled bool) er
 
 // runOnSource boots a guest with epoch (boot number) 1 on the source. It returns the guest's spec, a receiver that
 // accepts the guest as epoch 2, and the source's migration sockets.
-func (p *Pair) begin(t *testing.T) (spec hypervisor.Spec, to *receiver, route hypervisor.Route) {
+func (p *Pair) runOnSource(t *testing.T) (spec hypervisor.Spec, to *receiver, route hypervisor.Route) {
 	t.Helper()
 	spec = p.From.Spec(t, 1)
-	p.From.run(t, spec)
-	p.From.Ready(t, spec)
+	p.From.startAndResume(t, spec)
+	p.From.WaitForBoot(t, spec)
 	there := p.To.Spec(t, 2)
 	from, at := p.Route(t)
 	return spec, &receiver{m: p.To.Hypervisor.(hypervisor.Migrator), spec: there, route: at}, from
@@ -100,7 +100,7 @@ func (p *Pair) waitForStates(t *testing.T, instance, from, to string) {
 }
 
 func testMigration(t *testing.T, p *Pair) {
-	spec, to, route := p.begin(t)
+	spec, to, route := p.runOnSource(t)
 	s, err := p.send(t, spec, route, to)
 	require.NoError(t, err)
 	p.waitForStates(t, spec.Instance, "paused", "paused")
@@ -122,7 +122,7 @@ func testMigration(t *testing.T, p *Pair) {
 }
 
 func testRefusedMigration(t *testing.T, p *Pair) {
-	spec, to, route := p.begin(t)
+	spec, to, route := p.runOnSource(t)
 	to.prepareErr = errors.New("no room")
 	if _, err := p.send(t, spec, route, to); !errors.Is(err, to.prepareErr) {
 		t.Errorf("%v", err)
@@ -131,7 +131,7 @@ func testRefusedMigration(t *testing.T, p *Pair) {
 }
 
 func testFailedFinish(t *testing.T, p *Pair) {
-	spec, to, route := p.begin(t)
+	spec, to, route := p.runOnSource(t)
 	to.finishErr = errors.New("no wire")
 	if _, err := p.send(t, spec, route, to); !errors.Is(err, to.finishErr) {
 		t.Errorf("%v", err)
@@ -140,7 +140,7 @@ func testFailedFinish(t *testing.T, p *Pair) {
 }
 
 func testUnsendableGuest(t *testing.T, p *Pair) {
-	spec, to, route := p.begin(t)
+	spec, to, route := p.runOnSource(t)
 	other := spec
 	other.Epoch = 7
 	if _, err := p.send(t, other, route, to); !errors.Is(err, hypervisor.ErrEpoch) {
@@ -155,7 +155,7 @@ func testUnsendableGuest(t *testing.T, p *Pair) {
 }
 
 func testOccupiedDestination(t *testing.T, p *Pair) {
-	spec, to, route := p.begin(t)
+	spec, to, route := p.runOnSource(t)
 	older := p.To.Spec(t, 1)
 	p.To.start(t, older)
 	if _, err := p.send(t, spec, route, to); !errors.Is(err, hypervisor.ErrEpoch) {

@@ -21,7 +21,7 @@ type Bench struct {
 	// same instance.
 	Spec func(t *testing.T, epoch int64) hypervisor.Spec
 	// WaitForBoot waits until the operating system of a resumed guest has booted.
-	Ready func(t *testing.T, s hypervisor.Spec)
+	WaitForBoot func(t *testing.T, s hypervisor.Spec)
 	// Kill kills the guest's process. PowerOff and Reboot run the commands poweroff and reboot inside a guest that has
 	// booted.
 	Kill, PowerOff, Reboot func(t *testing.T, s hypervisor.Spec)
@@ -68,7 +68,7 @@ func (b *Bench) start(t *testing.T, s hypervisor.Spec) {
 	require.NoError(t, b.Hypervisor.Start(t.Context(), s))
 }
 
-func (b *Bench) run(t *testing.T, s hypervisor.Spec) {
+func (b *Bench) startAndResume(t *testing.T, s hypervisor.Spec) {
 	t.Helper()
 	b.start(t, s)
 	b.signal(t, s, hypervisor.Resume)
@@ -185,7 +185,7 @@ func testStartTwice(t *testing.T, b *Bench) {
 // testOtherEpoch checks that signals for another boot of the instance are refused.
 func testOtherEpoch(t *testing.T, b *Bench) {
 	s := b.Spec(t, 5)
-	b.run(t, s)
+	b.startAndResume(t, s)
 
 	for _, epoch := range []int64{4, 6} {
 		other := s
@@ -229,8 +229,8 @@ func testStartAfterDestroy(t *testing.T, b *Bench) {
 
 func testPowerButton(t *testing.T, b *Bench) {
 	s := b.Spec(t, 2)
-	b.run(t, s)
-	b.Ready(t, s)
+	b.startAndResume(t, s)
+	b.WaitForBoot(t, s)
 	b.signal(t, s, hypervisor.Shutdown)
 	b.waitForState(t, s, hypervisor.Ended, hypervisor.EndPoweroff)
 
@@ -249,29 +249,29 @@ func testPowerButton(t *testing.T, b *Bench) {
 
 func testHostShutdown(t *testing.T, b *Bench) {
 	s := b.Spec(t, 1)
-	b.run(t, s)
-	b.Ready(t, s)
+	b.startAndResume(t, s)
+	b.WaitForBoot(t, s)
 	b.ShutDown(t, s)
 	b.waitForState(t, s, hypervisor.Ended, hypervisor.EndHostShutdown)
 }
 
 func testDestroy(t *testing.T, b *Bench) {
 	s := b.Spec(t, 1)
-	b.run(t, s)
+	b.startAndResume(t, s)
 	b.signal(t, s, hypervisor.Destroy)
 	b.requireState(t, s, hypervisor.Ended, hypervisor.EndDestroyed)
 }
 
 func testKilledProcess(t *testing.T, b *Bench) {
 	s := b.Spec(t, 1)
-	b.run(t, s)
+	b.startAndResume(t, s)
 	b.Kill(t, s)
 	b.waitForState(t, s, hypervisor.Ended, hypervisor.EndCrashed)
 }
 
 func testReboots(t *testing.T, b *Bench) {
 	s := b.Spec(t, 1)
-	b.run(t, s)
+	b.startAndResume(t, s)
 
 	for i, c := range []struct {
 		who string
@@ -281,7 +281,7 @@ func testReboots(t *testing.T, b *Bench) {
 		{"the power button", func() { b.signal(t, s, hypervisor.Reboot) }},
 		{"the reset button", func() { b.signal(t, s, hypervisor.Reset) }},
 	} {
-		b.Ready(t, s)
+		b.WaitForBoot(t, s)
 		before := time.Now()
 		c.do()
 		testkit.Wait(t, b.Timeout, "a reboot by "+c.who, func() bool { return b.guest(t, s.Instance).Reboots > i })
@@ -292,7 +292,7 @@ func testReboots(t *testing.T, b *Bench) {
 		}
 	}
 
-	b.Ready(t, s)
+	b.WaitForBoot(t, s)
 	b.PowerOff(t, s) // a power-off must not count as a reboot
 	b.waitForState(t, s, hypervisor.Ended, hypervisor.EndPoweroff)
 
@@ -411,11 +411,11 @@ func testPlugNICs(t *testing.T, b *Bench) {
 	}
 
 	refuses(4, hypervisor.ErrNoGuest)
-	b.run(t, s)
+	b.startAndResume(t, s)
 	b.requireNICState(t, s, first, hypervisor.Up)
 	refuses(3, hypervisor.ErrEpoch)
 
-	b.Ready(t, s)
+	b.WaitForBoot(t, s)
 	for range 2 { // the second round plugs the interface in again after its removal
 		b.plug(t, s, second, hypervisor.Gone)
 		b.plug(t, s, second, hypervisor.Down)
@@ -447,8 +447,8 @@ func testPlugDisks(t *testing.T, b *Bench) {
 	second.Name = "vdf"
 	s.GuestAgent = true // qemu-guest-agent's channel needs a PCI slot, and must not take one that is meant for a disk
 	s.Disks, s.MaxDisks = append(s.Disks, first), len(s.Disks)+2
-	b.run(t, s)
-	b.Ready(t, s)
+	b.startAndResume(t, s)
+	b.WaitForBoot(t, s)
 
 	has := func(d hypervisor.Disk, want hypervisor.DeviceState) {
 		t.Helper()

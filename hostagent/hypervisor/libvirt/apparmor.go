@@ -22,7 +22,7 @@ import (
 type profileDir string
 
 // hostProfileDir is where libvirt keeps this machine's profiles.
-const hostProfiles profileDir = "/etc/apparmor.d/libvirt"
+const hostProfileDir profileDir = "/etc/apparmor.d/libvirt"
 
 // micaProfilePattern matches the profiles of Mica's guests, whose UUIDs come from hypervisor.UUID.
 const micaProfilePattern = "libvirt-ec2?????-????-8???-????-????????????"
@@ -90,7 +90,7 @@ func (p profileDir) removeUnused(defined func() ([]golibvirt.Domain, error)) err
 // removeUnusedProfiles deletes the profiles of guests that no longer exist, and logs a failure. Call it before anything
 // else uses the new libvirtd connection s, so that it cannot delete the profile of a guest that is just starting.
 func (v *supervisor) removeUnusedProfiles(ctx context.Context, s *session) {
-	err := hostProfiles.removeUnused(func() ([]golibvirt.Domain, error) {
+	err := hostProfileDir.removeUnused(func() ([]golibvirt.Domain, error) {
 		var listed []golibvirt.Domain
 		err := s.callWithTimeout(ctx, v.opt.CallLimit, func(l *golibvirt.Libvirt) (err error) {
 			listed, _, err = l.ConnectListAllDomains(1, 0)

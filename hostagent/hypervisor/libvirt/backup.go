@@ -64,10 +64,10 @@ func (d *Driver) beginBackup(ctx context.Context, instance string, epoch int64, 
 		return existingExports(running, socket, b)
 	}
 
-	if err := d.clearForBackup(ctx, socket, b); err != nil {
+	if err := d.prepareBackupFiles(ctx, socket, b); err != nil {
 		return "", nil, err
 	}
-	allow, err := d.stopJobs(ctx, instance, dom)
+	allow, err := d.stopDiskJobs(ctx, instance, dom)
 	if err != nil {
 		return "", nil, err
 	}
@@ -84,7 +84,7 @@ func (d *Driver) beginBackup(ctx context.Context, instance string, epoch int64, 
 	}
 
 	if micaCreatesScratch(b) {
-		defer d.removeScratch(ctx, dom, b)
+		defer d.removeUnusedScratch(ctx, dom, b)
 
 		// Release the lock meanwhile. Creating an encrypted scratch file takes seconds on a busy host, and attaching a
 		// disk must not wait that long.
@@ -140,7 +140,7 @@ func exportName(export, backup string) string { return export + "@" + backup }
 
 // prepareBackupFiles creates the socket's directory for QEMU's user. It also removes the socket and the scratch files
 // that an earlier backup left behind because its guest ended.
-func (d *Driver) clearForBackup(ctx context.Context, socket string, b hypervisor.Backup) error {
+func (d *Driver) prepareBackupFiles(ctx context.Context, socket string, b hypervisor.Backup) error {
 	if err := os.MkdirAll(socketDir, 0o700); err != nil {
 		return err
 	}

@@ -40,7 +40,7 @@ func (d *Driver) createScratch(ctx context.Context, dom golibvirt.Domain, b hype
 }
 
 // removeUnusedScratch removes the scratch files if libvirt confirms that no backup is running, as after a failed start.
-func (d *Driver) removeScratch(ctx context.Context, dom golibvirt.Domain, b hypervisor.Backup) {
+func (d *Driver) removeUnusedScratch(ctx context.Context, dom golibvirt.Domain, b hypervisor.Backup) {
 	if running, err := d.activeBackup(ctx, dom); err == nil && running == nil {
 		for _, x := range b.Disks {
 			_ = os.Remove(x.Scratch) // the next backup tries again

@@ -42,13 +42,13 @@ func setBoard(d *libvirtxml.Domain, spec hypervisor.Spec) {
 
 // emulatedARM64Model is the processor of emulated arm64 guests, the core of AWS Graviton2. QEMU's model "max" would add
 // pointer authentication and vector instructions (SVE), which are very slow to emulate.
-const emulatedARM64 = "neoverse-n1"
+const emulatedARM64Model = "neoverse-n1"
 
 // arm64CPU returns the processor of an arm64 guest. KVM on arm64 can only pass the host's processor through.
 func arm64CPU(spec hypervisor.Spec) *libvirtxml.DomainCPU {
 	c := &libvirtxml.DomainCPU{Mode: "host-passthrough", Check: "none"}
 	if spec.Accel != hypervisor.KVM {
-		c = &libvirtxml.DomainCPU{Mode: "custom", Match: "exact", Check: "none", Model: &libvirtxml.DomainCPUModel{Fallback: "forbid", Value: emulatedARM64}}
+		c = &libvirtxml.DomainCPU{Mode: "custom", Match: "exact", Check: "none", Model: &libvirtxml.DomainCPUModel{Fallback: "forbid", Value: emulatedARM64Model}}
 	}
 	if spec.Threads > 0 {
 		c.Topology = &libvirtxml.DomainCPUTopology{Sockets: 1, Cores: spec.VCPUs / spec.Threads, Threads: spec.Threads}

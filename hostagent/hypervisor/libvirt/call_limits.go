@@ -12,10 +12,10 @@ import (
 
 // maxStuckGuests is how many guests may have calls that wait for an unresponsive QEMU. By default, libvirtd has 20 worker
 // threads for all of its clients, and each such call occupies a worker until QEMU responds or exits.
-const maxStuck = 10
+const maxStuckGuests = 10
 
 // maxIdleConns is how many unused connections the pool keeps open for later calls.
-const maxIdle = 4
+const maxIdleConns = 4
 
 // connPool holds the libvirtd connections for calls that a guest's QEMU must answer. QEMU hangs while its storage
 // hangs, and libvirtd serves only five calls at a time on each connection. On the main connection, five hung guests
@@ -115,7 +115,7 @@ func (l *connPool) take() *session {
 func (l *connPool) put(s *session) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.closed || !s.alive() || len(l.idle) >= maxIdle {
+	if l.closed || !s.alive() || len(l.idle) >= maxIdleConns {
 		l.drop(s)
 		return
 	}
@@ -136,7 +136,7 @@ func (l *connPool) checkCallAllowed(instance string, kill bool) error {
 	if s, is := l.stuck[instance]; is && (s.killing || !kill) {
 		return fmt.Errorf("%w: libvirt has not responded since %s for this guest", hypervisor.ErrUnavailable, s.since.Format(time.TimeOnly))
 	}
-	if len(l.stuck) >= maxStuck && !kill {
+	if len(l.stuck) >= maxStuckGuests && !kill {
 		return fmt.Errorf("%w: calls for %d guests are waiting, and more could block libvirtd", hypervisor.ErrUnavailable, len(l.stuck))
 	}
 	return nil

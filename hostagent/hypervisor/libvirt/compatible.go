@@ -16,7 +16,7 @@ const (
 	firstCDPort = 4
 	// sataBaseSlot places additional SATA controllers on the PCI root bus: controller n is in slot sataBaseSlot+n. The
 	// lower slots are taken by the PCIe root ports, into which other devices are plugged.
-	sataSlot = 0x10
+	sataBaseSlot = 0x10
 )
 
 // portName returns the device name for a disk port, counted from 0 across all controllers: sda, sdb and so on. libvirt
@@ -47,7 +47,7 @@ func nextSATATarget(d *libvirtxml.Domain) *libvirtxml.DomainDiskTarget {
 	if index := uint(port / sataPorts); index > 0 && port%sataPorts == 0 {
 		d.Devices.Controllers = append(d.Devices.Controllers, libvirtxml.DomainController{
 			Type: "sata", Index: &index,
-			Address: &libvirtxml.DomainAddress{PCI: &libvirtxml.DomainAddressPCI{Bus: new(uint(0)), Slot: new(sataSlot + index)}},
+			Address: &libvirtxml.DomainAddress{PCI: &libvirtxml.DomainAddressPCI{Bus: new(uint(0)), Slot: new(sataBaseSlot + index)}},
 		})
 	}
 	return &libvirtxml.DomainDiskTarget{Dev: portName(port), Bus: "sata"}
@@ -62,4 +62,4 @@ func onSATA(d libvirtxml.DomainDisk) bool {
 func isCompatible(d *libvirtxml.DomainDeviceList) bool { return slices.ContainsFunc(d.Disks, onSATA) }
 
 // convertToE1000E turns a virtio NIC into an emulated Intel 82574L, which has only one queue.
-func asE1000E(i *libvirtxml.DomainInterface) { i.Model.Type, i.Driver = "e1000e", nil }
+func convertToE1000E(i *libvirtxml.DomainInterface) { i.Model.Type, i.Driver = "e1000e", nil }

@@ -70,7 +70,7 @@ func connect(ctx context.Context, sockets []string, uri string, limit time.Durat
 			errs = append(errs, err)
 			continue
 		}
-		s, err := open(ctx, path, uri, limit)
+		s, err := dialSession(ctx, path, uri, limit)
 		if err == nil {
 			return s, nil
 		}
@@ -80,7 +80,7 @@ func connect(ctx context.Context, sockets []string, uri string, limit time.Durat
 }
 
 // dialSession opens a session on the Unix socket at path.
-func open(ctx context.Context, path, uri string, limit time.Duration) (*session, error) {
+func dialSession(ctx context.Context, path, uri string, limit time.Duration) (*session, error) {
 	dialer := net.Dialer{Timeout: limit}
 	c, err := dialer.DialContext(ctx, "unix", path)
 	if err != nil {
@@ -164,12 +164,12 @@ func (v *supervisor) run(ctx context.Context) {
 		if err == nil {
 			v.log.Info("connected to libvirt", "uri", v.opt.URI)
 			v.removeUnusedProfiles(ctx, s)
-			v.set(s, nil)
+			v.setSession(s, nil)
 			failures = 1
 			v.watch(ctx, s)
 			err = errors.New("the connection was lost")
 		}
-		v.set(nil, err)
+		v.setSession(nil, err)
 
 		pause := v.opt.Backoff.After(failures)
 		if ctx.Err() == nil {
@@ -206,7 +206,7 @@ func (v *supervisor) watch(ctx context.Context, s *session) {
 
 // setSession records the current session, or nil and the reason that there is none. It wakes the calls that wait for a
 // session.
-func (v *supervisor) set(s *session, err error) {
+func (v *supervisor) setSession(s *session, err error) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	v.current, v.lastErr = s, err

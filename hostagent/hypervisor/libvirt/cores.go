@@ -27,7 +27,7 @@ import (
 // crash or a change of --dedicated-cpus.
 
 // repinInterval is the pause between attempts to bring running guests onto the shared CPUs.
-const repinEvery = 5 * time.Second
+const repinInterval = 5 * time.Second
 
 // coreState is the driver's state for placing guests on the host's CPUs.
 type coreState struct {
@@ -279,7 +279,7 @@ func (d *Driver) readAffinities(ctx context.Context) (guests []guestAffinity, er
 			continue
 		}
 
-		text, err := d.definition(ctx, dom)
+		text, err := d.definitionXML(ctx, dom)
 		if hasCode(err, golibvirt.ErrNoDomain) {
 			continue
 		} else if err != nil {
@@ -386,7 +386,7 @@ func (d *Driver) repinExistingGuests(ctx context.Context) {
 			d.opt.Log.Warn("cannot move all guests to the shared CPUs yet; trying again", "err", err)
 			logged = true
 		}
-		if !backoff.Sleep(ctx, repinEvery) {
+		if !backoff.Sleep(ctx, repinInterval) {
 			return
 		}
 	}

@@ -56,7 +56,7 @@ func TestSavedMemoryOfEveryLibvirtGetsTheSameCPU(t *testing.T) {
 			require.NoError(t, was.Unmarshal(saved))
 
 			nic := was.Devices.Interfaces[0]
-			def, _, err := restoreDefinition("mica", saved, hypervisor.Spec{
+			def, _, err := definitionForRestore("mica", saved, hypervisor.Spec{
 				Instance: strings.TrimPrefix(was.Name, "mica-"), Epoch: 2, Accel: hypervisor.TCG,
 				VCPUs: 2, Threads: 2, MemoryMiB: 512,
 				Disks:         []hypervisor.Disk{{Path: "/b/root.qcow2", Format: "qcow2"}},
@@ -112,7 +112,7 @@ func TestArrivingGuestLosesNoFeature(t *testing.T) {
 	offer.CPU = ""
 
 	s.Epoch = 2
-	socket, err := r.memorySocket(t.Context(), s.Instance)
+	socket, err := r.prepareMemorySocket(t.Context(), s.Instance)
 	require.NoError(t, err)
 
 	arriving, err := r.Receive(t.Context(), s, hypervisor.Route{Memory: socket}, offer)

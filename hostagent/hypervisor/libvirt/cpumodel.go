@@ -81,13 +81,13 @@ func (q cpuQuery) capabilities() (*libvirtxml.DomainCPU, []libvirtxml.DomainCaps
 	if err != nil {
 		return nil, nil, err
 	}
-	return cpuCapabilities(text)
+	return parseCPUCapabilities(text)
 }
 
 // parseCPUCapabilities returns the host's processor and the named models that the host can run, from libvirt's XML
 // about what guests can have (its domain capabilities). There, the mode "host-model" describes the host's processor,
 // and the mode "custom" lists the named models.
-func cpuCapabilities(text string) (own *libvirtxml.DomainCPU, usable []libvirtxml.DomainCapsCPUModel, err error) {
+func parseCPUCapabilities(text string) (own *libvirtxml.DomainCPU, usable []libvirtxml.DomainCapsCPUModel, err error) {
 	caps := libvirtxml.DomainCaps{CPU: &libvirtxml.DomainCapsCPU{}}
 	if err := caps.Unmarshal(text); err != nil {
 		return nil, nil, err
@@ -319,7 +319,7 @@ func (d *Driver) savedDefinition(l *golibvirt.Libvirt, dom golibvirt.Domain) (st
 
 	live, err := liveDomain(l, dom)
 	if err != nil || !hasNamedModel(live.CPU) || d.opt.Host.Arch == cpuarch.ARM64 {
-		return withCPU(text, d.opt.Host.CPU), err
+		return appendCPUComment(text, d.opt.Host.CPU), err
 	}
 
 	var saved libvirtxml.Domain

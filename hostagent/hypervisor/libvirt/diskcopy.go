@@ -23,7 +23,7 @@ func diskWithSerial(all []libvirtxml.DomainDisk, serial string) libvirtxml.Domai
 }
 
 // sourceFile returns the path of a disk source, or "" if the source is not a file.
-func fileOf(s *libvirtxml.DomainDiskSource) string {
+func sourceFile(s *libvirtxml.DomainDiskSource) string {
 	if s == nil || s.File == nil {
 		return ""
 	}
@@ -44,7 +44,7 @@ func (d *Driver) DiskCopy(ctx context.Context, instance string, epoch int64, ser
 	}
 
 	disk := diskWithSerial(have.Disks, serial)
-	out.Path = fileOf(disk.Source)
+	out.Path = sourceFile(disk.Source)
 	if disk.Mirror == nil {
 		return out, nil
 	}
@@ -53,7 +53,7 @@ func (d *Driver) DiskCopy(ctx context.Context, instance string, epoch int64, ser
 		return out, fmt.Errorf("%w: libvirt is switching %s to its copy", hypervisor.ErrBusy, serial)
 	}
 
-	out.Target, out.Ready = fileOf(disk.Mirror.Source), disk.Mirror.Ready == "yes"
+	out.Target, out.Ready = sourceFile(disk.Mirror.Source), disk.Mirror.Ready == "yes"
 	var done, all uint64
 	err = d.callQEMU(ctx, instance, d.opt.GuestLimit, false, func(l *golibvirt.Libvirt) (err error) {
 		_, _, _, done, all, err = l.DomainGetBlockJobInfo(dom, disk.Target.Dev, 0)
@@ -155,7 +155,7 @@ func (d *Driver) cancelCopies(ctx context.Context, instance string, dom golibvir
 // stopDiskJobs cancels the background loading and copying of a guest's disks, and prevents new such jobs until the
 // caller calls allow. It prepares for a backup, a migration or the saving of memory. Those operations can make QEMU
 // reopen the guest's files, so stopDiskJobs also makes QEMU's user the files' owner again.
-func (d *Driver) stopJobs(ctx context.Context, instance string, dom golibvirt.Domain) (allow func(), err error) {
+func (d *Driver) stopDiskJobs(ctx context.Context, instance string, dom golibvirt.Domain) (allow func(), err error) {
 	if allow, err = d.stopPulls(ctx, instance, dom, d.opt.CallLimit); err != nil {
 		return nil, err
 	}
@@ -169,7 +169,7 @@ func (d *Driver) stopJobs(ctx context.Context, instance string, dom golibvirt.Do
 		return nil, mapNoDomain(err)
 	}
 
-	if _, err := d.takeDisks(ctx, dom); err != nil { // only warn, because QEMU may be able to open them anyway
+	if _, err := d.chownGuestFiles(ctx, dom); err != nil { // only warn, because QEMU may be able to open them anyway
 		d.opt.Log.Warn("cannot give a guest's files to QEMU's user", "instance_id", instance, "err", err)
 	}
 	return allow, nil

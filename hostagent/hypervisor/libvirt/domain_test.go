@@ -175,7 +175,7 @@ func TestMetadataIsReadBack(t *testing.T) {
 // between them.
 func TestRebootsAreBursts(t *testing.T) {
 	at := func(s float64) time.Time { return time.Unix(1000, 0).Add(time.Duration(s * float64(time.Second))) }
-	var c rebootCount
+	var c rebootHistory
 	for _, step := range []struct {
 		at    float64
 		asked bool

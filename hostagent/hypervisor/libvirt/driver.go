@@ -92,7 +92,7 @@ type Driver struct {
 
 	mu          sync.Mutex
 	subscribers map[chan hypervisor.Event]struct{} // the channels that Events has returned
-	reboots     map[string]rebootCount             // by instance
+	reboots     map[string]rebootHistory           // by instance
 	// shutdowns has QEMU's shutdown events by instance, which tell who shut a guest down.
 	shutdowns      map[string]*shutdownEvents
 	listeningSince time.Time // when the current connection subscribed to those events
@@ -100,7 +100,7 @@ type Driver struct {
 
 // rebootHistory counts a guest's reboots, and records when some of their causes last occurred. One reboot can cause a
 // burst of reset events, because the BIOS (SeaBIOS) resets the machine a few more times after a soft reset.
-type rebootCount struct {
+type rebootHistory struct {
 	n          int       // the number of reboots
 	burstStart time.Time // the first reset of the latest burst
 	lastReset  time.Time // the last reset of that burst
@@ -114,13 +114,13 @@ type rebootCount struct {
 const resetBurstGap = 3 * time.Second
 
 // endBurst makes the next reset count as a new reboot.
-func (c rebootCount) endBurst() rebootCount {
+func (c rebootHistory) endBurst() rebootHistory {
 	c.lastReset = time.Time{}
 	return c
 }
 
 // add records a reset, and counts a reboot unless the reset belongs to the current burst.
-func (c rebootCount) add(now time.Time) rebootCount {
+func (c rebootHistory) add(now time.Time) rebootHistory {
 	if c.n == 0 || now.Sub(c.lastReset) > resetBurstGap {
 		c.n, c.burstStart = c.n+1, now
 	}
@@ -143,7 +143,7 @@ func Open(opt Options) *Driver {
 		stop:        cancel,
 		done:        make(chan struct{}),
 		subscribers: map[chan hypervisor.Event]struct{}{},
-		reboots:     map[string]rebootCount{},
+		reboots:     map[string]rebootHistory{},
 		shutdowns:   map[string]*shutdownEvents{},
 		pool:        connPool{open: map[*session]bool{}, stuck: map[string]stuckGuest{}},
 	}
@@ -222,7 +222,7 @@ func (d *Driver) start(ctx context.Context, spec hypervisor.Spec, definition fun
 		}
 	}
 
-	d.forgetReboots(spec.Instance)
+	d.forgetEvents(spec.Instance)
 	d.resetShutdownEvents(spec.Instance)
 
 	// libvirt's "Create" starts QEMU. Start the guest paused, because the host's ends of its network interfaces (tap
@@ -358,7 +358,7 @@ func (d *Driver) observeDomain(ctx context.Context, dom golibvirt.Domain, instan
 		g.HostDevices = append(g.HostDevices, hypervisor.AssignedDevice{ID: id})
 	}
 
-	definition, err := d.definition(ctx, dom)
+	definition, err := d.definitionXML(ctx, dom)
 	if err != nil {
 		return hypervisor.Guest{}, mapNoDomain(err)
 	}

@@ -107,7 +107,7 @@ func (d *Driver) subscribeWatchdogs(l *golibvirt.Libvirt) error {
 	go func() {
 		for e := range expired {
 			if m, ok := e.(*golibvirt.DomainEventCallbackWatchdogMsg); ok {
-				d.watchdogExpired(m.Msg.Dom.Name)
+				d.recordWatchdogExpiry(m.Msg.Dom.Name)
 			}
 		}
 	}()
@@ -115,7 +115,7 @@ func (d *Driver) subscribeWatchdogs(l *golibvirt.Libvirt) error {
 }
 
 // recordWatchdogExpiry notes the time and tells the subscribers, if domain is libvirt's name for one of Mica's guests.
-func (d *Driver) watchdogExpired(domain string) {
+func (d *Driver) recordWatchdogExpiry(domain string) {
 	instance, ours := strings.CutPrefix(domain, d.opt.Prefix+"-")
 	if !ours {
 		return
@@ -156,7 +156,7 @@ func (d *Driver) expectReboot(instance string) {
 }
 
 // forgetEvents discards the reboots and shutdowns that were recorded for an instance.
-func (d *Driver) forgetReboots(instance string) {
+func (d *Driver) forgetEvents(instance string) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	delete(d.reboots, instance)

@@ -82,7 +82,7 @@ func TestAnEmptyDiskIsSaidOnTheConsole(t *testing.T) {
 	require.NoError(t, r.Start(t.Context(), s))
 	require.NoError(t, r.Signal(t.Context(), s.Instance, 1, hypervisor.Resume))
 	testkit.Wait(t, time.Minute, "the firmware to give up", func() bool {
-		return said.Unbootable([]byte(r.log(t))) != ""
+		return said.NoBootDeviceMessage([]byte(r.log(t))) != ""
 	})
 }
 
@@ -95,7 +95,7 @@ func TestSecureBootStartsWhatIsSigned(t *testing.T) {
 	require.NoError(t, r.Start(t.Context(), s))
 	require.NoError(t, r.Signal(t.Context(), s.Instance, 1, hypervisor.Resume))
 	testkit.Wait(t, 3*time.Minute, "the firmware to give up", func() bool {
-		return said.Unbootable([]byte(r.log(t))) != ""
+		return said.NoBootDeviceMessage([]byte(r.log(t))) != ""
 	})
 	if log := r.log(t); !strings.Contains(log, "Access Denied") || strings.Contains(log, "MICA-TINY") {
 		t.Errorf("it said %q", log)

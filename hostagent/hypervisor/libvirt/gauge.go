@@ -16,7 +16,7 @@ import (
 var _ hypervisor.LoadGauge = (*Driver)(nil)
 
 // clockTick is the unit of the times in /proc/stat and /proc/PID/stat: USER_HZ is 100 on x86-64 and arm64.
-const tick = 10 * time.Millisecond
+const clockTick = 10 * time.Millisecond
 
 // ReadLoad implements hypervisor.LoadGauge: it returns the CPU and memory use of the host and of each guest. It reads
 // /proc and libvirt's PID files, so a busy libvirtd or QEMU cannot delay it.
@@ -42,7 +42,7 @@ func readLoad(root fs.FS, prefix string) (hypervisor.LoadCounters, error) {
 	// include the time spent running guests.
 	t := fieldsAfter(string(stat), "cpu ")
 	out := hypervisor.LoadCounters{
-		CPUs: strings.Count(string(stat), "\ncpu"), Busy: tick * time.Duration(sumOf(t, 0, 1, 2, 5, 6, 7)), Idle: tick * time.Duration(sumOf(t, 3, 4)),
+		CPUs: strings.Count(string(stat), "\ncpu"), Busy: clockTick * time.Duration(sumOf(t, 0, 1, 2, 5, 6, 7)), Idle: clockTick * time.Duration(sumOf(t, 3, 4)),
 		MemoryKiB: sumOf(fieldsAfter(string(memory), "MemTotal:"), 0), AvailableKiB: sumOf(fieldsAfter(string(memory), "MemAvailable:"), 0),
 		Guests: map[string]hypervisor.GuestCounters{},
 	}
@@ -79,7 +79,7 @@ func readProcess(root fs.FS, dir string) (out hypervisor.GuestCounters, ok bool)
 	// Skip the command name, which is in parentheses and can contain spaces. After it, the fields 11 and 12 are the
 	// user and system time, and field 21 is the number of resident pages.
 	fields := strings.Fields(string(stat[strings.LastIndexByte(string(stat), ')')+1:]))
-	out.Busy = tick * time.Duration(sumOf(fields, 11, 12))
+	out.Busy = clockTick * time.Duration(sumOf(fields, 11, 12))
 	out.ResidentKiB = sumOf(fields, 21) * int64(os.Getpagesize()) >> 10
 
 	threads, _ := fs.Glob(root, dir+"/task/*/schedstat") // missing in a kernel without CONFIG_SCHED_INFO

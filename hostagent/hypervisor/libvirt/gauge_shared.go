@@ -23,8 +23,8 @@ func sharedLoad(root fs.FS, load hypervisor.LoadCounters, host topology.Host) (h
 	load.CPUs, load.Busy, load.Idle = len(shared), 0, 0
 	for _, cpu := range shared {
 		t := fieldsAfter(string(stat), fmt.Sprintf("cpu%d ", cpu)) // user, nice, system, idle, iowait, irq, softirq, steal
-		load.Busy += tick * time.Duration(sumOf(t, 0, 1, 2, 5, 6, 7))
-		load.Idle += tick * time.Duration(sumOf(t, 3, 4))
+		load.Busy += clockTick * time.Duration(sumOf(t, 0, 1, 2, 5, 6, 7))
+		load.Idle += clockTick * time.Duration(sumOf(t, 3, 4))
 	}
 	return load, err
 }

@@ -51,7 +51,7 @@ func TestReadLoadOfRealGuest(t *testing.T) {
 	require.NoError(t, err)
 	g := after.Guests[s.Instance]
 	t.Logf("before %+v\nafter %+v", before, after)
-	if g.Busy < least-2*tick || g.Busy > most+2*tick {
+	if g.Busy < least-2*clockTick || g.Busy > most+2*clockTick {
 		t.Errorf("the guest was busy for %v, but libvirt says between %v and %v", g.Busy, least, most)
 	}
 	if g.ResidentKiB < 16<<10 || g.ResidentKiB > 2<<20 {

@@ -15,7 +15,7 @@ import (
 const (
 	// execTimeout is how long qemu-guest-agent, a daemon inside the guest, may take to answer one request. It can be
 	// short, because a request only starts or polls a command, and does not wait for its end.
-	execLimit = 10 * time.Second
+	execTimeout = 10 * time.Second
 	// maxExecCalls limits how many of libvirtd's few worker threads may wait for guest agents.
 	maxExecCalls = 4
 )
@@ -84,7 +84,7 @@ func (d *Driver) GuestAgent(ctx context.Context, instance string, epoch int64) (
 		// Ignore cancellation. callQEMU would take an abandoned call for a sign of a stuck QEMU, and refuse the guest's
 		// other calls.
 		err := d.callQEMU(context.WithoutCancel(ctx), instance, 2*agentTimeout, false, func(l *golibvirt.Libvirt) (err error) {
-			answer, err = l.QEMUDomainAgentCommand(dom, request, int32(execLimit.Seconds()), 0)
+			answer, err = l.QEMUDomainAgentCommand(dom, request, int32(execTimeout.Seconds()), 0)
 			return err
 		})
 		if err != nil {

@@ -86,12 +86,12 @@ func TestMemoryOfAnotherProcessorIsRefused(t *testing.T) {
 	spec.Disks = spec.Disks[:1]
 	spec.Host.CPU = amd
 	definition := mustXML(t, spec)
-	for name, saved := range map[string]string{"the same processor": withCPU(definition, amd), "an earlier release": definition} {
-		if _, _, err := restoreDefinition("mica", saved, spec); err != nil {
+	for name, saved := range map[string]string{"the same processor": appendCPUComment(definition, amd), "an earlier release": definition} {
+		if _, _, err := definitionForRestore("mica", saved, spec); err != nil {
 			t.Errorf("saved by %s: %v", name, err)
 		}
 	}
-	if _, _, err := restoreDefinition("mica", withCPU(definition, intel), spec); err == nil || !strings.Contains(err.Error(), intel) {
+	if _, _, err := definitionForRestore("mica", appendCPUComment(definition, intel), spec); err == nil || !strings.Contains(err.Error(), intel) {
 		t.Errorf("saved on another processor: %v", err)
 	}
 }

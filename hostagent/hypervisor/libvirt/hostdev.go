@@ -57,13 +57,13 @@ func wholeDisk(dev hypervisor.HostDevice, name string) libvirtxml.DomainDisk {
 // usbAliasPrefix returns how the alias of a USB device begins. The alias is the device's name in the guest's
 // definition, and ends with USBAddress.Connection, a number that changes whenever the device is reconnected. libvirt
 // accepts a user-defined alias only if it starts with "ua-".
-func usbAlias(id string) string { return fmt.Sprintf("ua-usb-%.8x-", sha256.Sum256([]byte(id))) }
+func usbAliasPrefix(id string) string { return fmt.Sprintf("ua-usb-%.8x-", sha256.Sum256([]byte(id))) }
 
 // usbHostdev returns the XML element (hostdev) that passes a USB device through. It selects the device by its bus and
 // device number, because libvirt cannot select one by serial number.
 func usbHostdev(dev hypervisor.HostDevice) libvirtxml.DomainHostdev {
 	return libvirtxml.DomainHostdev{
-		Alias: &libvirtxml.DomainAlias{Name: fmt.Sprint(usbAlias(dev.ID), dev.USB.Connection)},
+		Alias: &libvirtxml.DomainAlias{Name: fmt.Sprint(usbAliasPrefix(dev.ID), dev.USB.Connection)},
 		SubsysUSB: &libvirtxml.DomainHostdevSubsysUSB{Source: &libvirtxml.DomainHostdevSubsysUSBSource{
 			Address: &libvirtxml.DomainAddressUSB{Bus: new(uint(dev.USB.Bus)), Device: new(uint(dev.USB.Device))},
 		}},
@@ -74,7 +74,7 @@ func usbHostdev(dev hypervisor.HostDevice) libvirtxml.DomainHostdev {
 // start. have lists the devices that are passed through now. The call is nil if nothing has to change.
 func plugUSB(have []libvirtxml.DomainHostdev, dev hypervisor.HostDevice, want hypervisor.DeviceState) (plugCall, error) {
 	at := slices.IndexFunc(have, func(h libvirtxml.DomainHostdev) bool {
-		return h.Alias != nil && strings.HasPrefix(h.Alias.Name, usbAlias(dev.ID))
+		return h.Alias != nil && strings.HasPrefix(h.Alias.Name, usbAliasPrefix(dev.ID))
 	})
 	switch has := at >= 0; {
 	case has == (want != hypervisor.Gone):
@@ -89,7 +89,7 @@ func plugUSB(have []libvirtxml.DomainHostdev, dev hypervisor.HostDevice, want hy
 
 	h := usbHostdev(dev)
 	text, err := h.Marshal()
-	return attach(text), err
+	return attachCall(text), err
 }
 
 // hostdevXML has the alias and the host address from a hostdev element, libvirt's XML for a passed-through device.
@@ -105,10 +105,10 @@ type hostdevXML struct {
 
 // setUSBAddresses fills in the address of each USB device in held, a guest's assigned devices, that is plugged in now.
 // parts are the hostdev elements of the guest's definition.
-func readUSB(parts []hostdevXML, held []hypervisor.AssignedDevice) error {
+func setUSBAddresses(parts []hostdevXML, held []hypervisor.AssignedDevice) error {
 	for i := range held {
 		for _, p := range parts {
-			connection, found := strings.CutPrefix(p.Alias.Name, usbAlias(held[i].ID))
+			connection, found := strings.CutPrefix(p.Alias.Name, usbAliasPrefix(held[i].ID))
 			if !found {
 				continue
 			}

@@ -213,16 +213,16 @@ func TestConformance(t *testing.T) {
 	hypervisortest.Run(t, func(t *testing.T) *hypervisortest.Bench {
 		r := newRig(t, Options{})
 		return &hypervisortest.Bench{
-			Hypervisor: r,
-			Spec:       func(_ *testing.T, epoch int64) hypervisor.Spec { return r.spec(epoch) },
-			Ready:      r.ready,
-			Kill:       r.kill,
-			PowerOff:   func(t *testing.T, s hypervisor.Spec) { r.shell(t, s, "poweroff -f") },
-			Reboot:     func(t *testing.T, s hypervisor.Spec) { r.shell(t, s, "reboot -f") },
-			ShutDown:   r.shutDown,
-			NIC:        r.nic(),
-			Disk:       r.newDisk(),
-			Timeout:    5 * time.Minute,
+			Hypervisor:  r,
+			Spec:        func(_ *testing.T, epoch int64) hypervisor.Spec { return r.spec(epoch) },
+			WaitForBoot: r.ready,
+			Kill:        r.kill,
+			PowerOff:    func(t *testing.T, s hypervisor.Spec) { r.shell(t, s, "poweroff -f") },
+			Reboot:      func(t *testing.T, s hypervisor.Spec) { r.shell(t, s, "reboot -f") },
+			ShutDown:    r.shutDown,
+			NIC:         r.nic(),
+			Disk:        r.newDisk(),
+			Timeout:     5 * time.Minute,
 		}
 	})
 }

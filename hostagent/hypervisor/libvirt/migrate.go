@@ -105,7 +105,7 @@ func (d *Driver) Send(ctx context.Context, instance string, epoch int64, route h
 	if err := d.EndSending(ctx, instance, epoch); err != nil {
 		return nil, fail(err)
 	}
-	allow, err := d.stopJobs(ctx, instance, dom)
+	allow, err := d.stopDiskJobs(ctx, instance, dom)
 	if err != nil {
 		return nil, fail(err)
 	}
@@ -263,7 +263,7 @@ func (d *Driver) receive(ctx context.Context, spec hypervisor.Spec, route hyperv
 
 	m := &incomingMigration{d: d, s: s, name: DomainName(d.opt.Prefix, spec.Instance), route: route, answer: hypervisor.Answer{Definition: xml}}
 	m.hasOlderCopies = slices.ContainsFunc(spec.Disks, func(v hypervisor.Disk) bool { return v.Backing != nil && v.Backing.Socket != "" })
-	d.forgetReboots(spec.Instance)
+	d.forgetEvents(spec.Instance)
 	d.resetShutdownEvents(spec.Instance)
 
 	// Prepare starts a QEMU that waits for the guest's memory.

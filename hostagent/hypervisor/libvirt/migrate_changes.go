@@ -73,7 +73,7 @@ type mirroredDisk struct {
 
 // runQMP runs commands of QEMU's control protocol (QMP) on the migration's connection. It takes no context, because
 // returning on cancellation would leave a command running with an unknown outcome.
-func (m *outgoingMigration) monitor(call func(qmp) error) error {
+func (m *outgoingMigration) runQMP(call func(qmp) error) error {
 	return m.s.callWithTimeout(context.Background(), m.d.opt.CallLimit, func(l *golibvirt.Libvirt) error { return call(qmp{l, m.dom}) })
 }
 
@@ -136,7 +136,7 @@ func (m *outgoingMigration) planMirrors(ctx context.Context, bitmaps map[string]
 		next := mirroredDisk{name: mirrorPrefix + disk.Target.Dev, export: "drive-" + disk.Alias.Name, sync: "top"}
 		bitmap, hasBase := bitmaps[disk.Serial]
 		var usable bool
-		err := m.monitor(func(q qmp) (err error) {
+		err := m.runQMP(func(q qmp) (err error) {
 			if next.node, err = q.nodeOf(disk.Alias.Name); err != nil {
 				return err
 			}
@@ -171,7 +171,7 @@ func (m *outgoingMigration) startMirrors(ctx context.Context, disks []mirroredDi
 		if err := ctx.Err(); err != nil {
 			return err
 		}
-		err := m.monitor(func(q qmp) error {
+		err := m.runQMP(func(q qmp) error {
 			target := map[string]any{"driver": "nbd", "node-name": disk.name, "server": server, "export": disk.export, "discard": "unmap"}
 			if err := q.execute("blockdev-add", target, nil); err != nil {
 				return err
@@ -196,7 +196,7 @@ func (m *outgoingMigration) copyChanges(link *mirrorLink, disks []mirroredDisk) 
 	}
 
 	socket := m.d.changesSocket(m.instance)
-	if err := m.monitor(func(q qmp) error { return q.serveChanges(socket, disks) }); err != nil {
+	if err := m.runQMP(func(q qmp) error { return q.serveChanges(socket, disks) }); err != nil {
 		return err
 	}
 	for _, disk := range disks {
@@ -205,7 +205,7 @@ func (m *outgoingMigration) copyChanges(link *mirrorLink, disks []mirroredDisk) 
 		}
 		failpoint.Hit("move.amid.changes")
 	}
-	return m.monitor(func(q qmp) error { return q.stopServingChanges(socket) })
+	return m.runQMP(func(q qmp) error { return q.stopServingChanges(socket) })
 }
 
 // awaitMirrors waits until all jobs have reached the given status. It fails if a job has failed, is missing or has
@@ -214,7 +214,7 @@ func (m *outgoingMigration) awaitMirrors(ctx context.Context, disks []mirroredDi
 	for _, disk := range disks {
 		for pause := time.Millisecond; ; pause = min(2*pause, 200*time.Millisecond) {
 			var jobs map[string]qemuJob
-			if err := m.monitor(func(q qmp) (err error) { jobs, err = q.mirrorJobs(); return err }); err != nil {
+			if err := m.runQMP(func(q qmp) (err error) { jobs, err = q.mirrorJobs(); return err }); err != nil {
 				return err
 			}
 
@@ -241,7 +241,7 @@ func (m *outgoingMigration) finishMirrors(ctx context.Context, disks []mirroredD
 		return err
 	}
 	for _, disk := range disks {
-		if err := m.monitor(func(q qmp) error { return q.execute("block-job-cancel", map[string]any{"device": disk.name}, nil) }); err != nil {
+		if err := m.runQMP(func(q qmp) error { return q.execute("block-job-cancel", map[string]any{"device": disk.name}, nil) }); err != nil {
 			return err
 		}
 	}

@@ -22,7 +22,7 @@ const (
 
 	// stallTimeout is how long the destination may take to respond before the migration fails. The guest's writes are
 	// blocked meanwhile.
-	stallLimit = 15 * time.Second
+	stallTimeout = 15 * time.Second
 )
 
 var errStalled = errors.New("the other host's disks have stopped responding")
@@ -83,7 +83,7 @@ func (k *mirrorLink) close() {
 
 // withStallTimeout runs a step, and ends the link if the step takes longer than stallTimeout.
 func (k *mirrorLink) withStallTimeout(step func() error) error {
-	overdue := time.AfterFunc(stallLimit, func() { k.cancel(errStalled) })
+	overdue := time.AfterFunc(stallTimeout, func() { k.cancel(errStalled) })
 	defer overdue.Stop()
 	return step()
 }

@@ -12,7 +12,7 @@ func addNICs(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	for _, n := range spec.NICs {
 		i := newNIC(n)
 		if spec.Compatible {
-			asE1000E(&i)
+			convertToE1000E(&i)
 		}
 		d.Devices.Interfaces = append(d.Devices.Interfaces, i)
 	}

@@ -100,14 +100,14 @@ type plugCall func(*golibvirt.Libvirt, golibvirt.Domain) error
 const modifyLive = uint32(golibvirt.DomainDeviceModifyLive)
 
 // attachCall returns the call that adds a device, given as XML, to a running guest.
-func attach(device string) plugCall {
+func attachCall(device string) plugCall {
 	return func(l *golibvirt.Libvirt, dom golibvirt.Domain) error {
 		return l.DomainAttachDeviceFlags(dom, device, modifyLive)
 	}
 }
 
 // detachCall returns the call that asks a running guest to release a device, given as XML.
-func detach(device string) plugCall {
+func detachCall(device string) plugCall {
 	return func(l *golibvirt.Libvirt, dom golibvirt.Domain) error {
 		return l.DomainDetachDeviceFlags(dom, device, modifyLive)
 	}
@@ -123,11 +123,11 @@ func plugNIC(devices *libvirtxml.DomainDeviceList, nic hypervisor.NIC, want hype
 	case at < 0:
 		i := newNIC(nic)
 		if isCompatible(devices) {
-			asE1000E(&i)
+			convertToE1000E(&i)
 		}
 		i.Link = linkElement(want)
 		text, err := i.Marshal()
-		return attach(text), err
+		return attachCall(text), err
 	}
 
 	i := have[at]
@@ -140,7 +140,7 @@ func plugNIC(devices *libvirtxml.DomainDeviceList, nic hypervisor.NIC, want hype
 
 	text, err := i.Marshal()
 	if want == hypervisor.Gone {
-		return detach(text), err
+		return detachCall(text), err
 	}
 	return func(l *golibvirt.Libvirt, dom golibvirt.Domain) error {
 		return l.DomainUpdateDeviceFlags(dom, text, golibvirt.DomainDeviceModifyLive)
@@ -168,16 +168,16 @@ func plugDisk(def *libvirtxml.Domain, disk hypervisor.Disk, want hypervisor.Devi
 	case at < 0:
 		d := newDisk(disk, freeDiskName(have, disk.Name))
 		if slices.ContainsFunc(have, onSCSI) {
-			asSCSI(&d, have)
+			convertToSCSI(&d, have)
 		} else if len(have) > 0 && ioThreadOf(have[0]) != nil { // use I/O threads only if the root disk got one at the start
 			d.Driver.IOThread = nextIOThread(def)
 		}
 		text, err := d.Marshal()
-		return attach(text), err
+		return attachCall(text), err
 	}
 
 	text, err := have[at].Marshal()
-	return detach(text), err
+	return detachCall(text), err
 }
 
 // linkElement returns the XML element for a NIC's link state.
@@ -223,7 +223,7 @@ func (d *Driver) activeDomain(ctx context.Context, instance string, epoch int64)
 
 // liveDomain reads and parses a domain's current definition. The result's Devices is never nil.
 func (d *Driver) liveDomain(ctx context.Context, dom golibvirt.Domain) (*libvirtxml.Domain, error) {
-	text, err := d.definition(ctx, dom)
+	text, err := d.definitionXML(ctx, dom)
 	if err != nil {
 		return nil, err
 	}
@@ -235,7 +235,7 @@ func (d *Driver) liveDomain(ctx context.Context, dom golibvirt.Domain) (*libvirt
 }
 
 // definitionXML returns a domain's current definition as XML text.
-func (d *Driver) definition(ctx context.Context, dom golibvirt.Domain) (text string, err error) {
+func (d *Driver) definitionXML(ctx context.Context, dom golibvirt.Domain) (text string, err error) {
 	err = d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) error {
 		text, err = l.DomainGetXMLDesc(dom, 0)
 		return err
@@ -282,5 +282,5 @@ func readDevices(definition string, g *hypervisor.Guest) error {
 			g.Disks[d.Serial] = hypervisor.Up
 		}
 	}
-	return readUSB(def.Hostdevs, g.HostDevices)
+	return setUSBAddresses(def.Hostdevs, g.HostDevices)
 }

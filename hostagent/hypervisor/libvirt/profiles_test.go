@@ -28,7 +28,7 @@ func generatedProfile(t *testing.T, name string) (template, profile string) {
 	c.Stdin = strings.NewReader(`<domain type="qemu"><name>x</name><uuid>` + strings.TrimPrefix(name, "libvirt-") +
 		`</uuid><memory>1024</memory><os><type arch="x86_64">hvm</type></os></domain>`)
 	out, errHelper := c.CombinedOutput()
-	text, err := os.ReadFile(filepath.Join(string(hostProfiles), "TEMPLATE.qemu"))
+	text, err := os.ReadFile(filepath.Join(string(hostProfileDir), "TEMPLATE.qemu"))
 	if err = errors.Join(errHelper, err); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
@@ -81,7 +81,7 @@ func TestASlowAppArmorReloadIsNotBlamedOnStorage(t *testing.T) {
 func TestAForgottenGuestLeavesNoAppArmorProfile(t *testing.T) {
 	r := newRig(t, Options{})
 	require.NoError(t, r.Start(t.Context(), r.spec(1)))
-	path := filepath.Join(string(hostProfiles), profileName(r.instance))
+	path := filepath.Join(string(hostProfileDir), profileName(r.instance))
 	if _, err := os.Stat(path); err != nil { // this kernel has no AppArmor, so libvirt wrote no profile
 		_, profile := generatedProfile(t, profileName(r.instance))
 		require.NoError(t, os.WriteFile(path, []byte(profile), 0o600))

@@ -17,7 +17,7 @@ type qemuEvent struct {
 // events without details, such as POWERDOWN, which reports a press of the power button.
 type eventParser struct {
 	head    [headerSize]byte // the header of the message being received
-	have    int              // bytes of head received so far
+	headLen int              // bytes of head received so far
 	skip    int              // remaining bytes of a message that is not an event
 	payload []byte           // the body of the event being received; its capacity is the full size
 }
@@ -28,7 +28,7 @@ const (
 	headerSize       = 28         // in bytes
 	qemuProgram      = 0x20008087 // the header's program number for QEMU-specific messages
 	qemuMonitorEvent = 6          // the header's procedure number for an event from QEMU
-	maxEvent         = 1 << 20    // in bytes; larger events are skipped
+	maxEventSize     = 1 << 20    // in bytes; larger events are skipped
 )
 
 // read consumes the next received bytes, and calls onEvent for each complete event. A message may be split across
@@ -50,9 +50,9 @@ func (e *eventParser) read(b []byte, onEvent func(qemuEvent)) {
 			}
 			e.payload = nil
 		default:
-			n := copy(e.head[e.have:], b)
-			e.have, b = e.have+n, b[n:]
-			if e.have == headerSize {
+			n := copy(e.head[e.headLen:], b)
+			e.headLen, b = e.headLen+n, b[n:]
+			if e.headLen == headerSize {
 				e.beginMessage()
 			}
 		}
@@ -62,9 +62,9 @@ func (e *eventParser) read(b []byte, onEvent func(qemuEvent)) {
 // beginMessage parses a complete header, and prepares to collect or skip the message's body.
 func (e *eventParser) beginMessage() {
 	word := func(n int) uint32 { return binary.BigEndian.Uint32(e.head[4*n:]) }
-	e.have = 0
+	e.headLen = 0
 	size := int(word(0)) - headerSize
-	if word(1) == qemuProgram && word(3) == qemuMonitorEvent && size > 0 && size <= maxEvent {
+	if word(1) == qemuProgram && word(3) == qemuMonitorEvent && size > 0 && size <= maxEventSize {
 		e.payload = make([]byte, 0, size)
 		return
 	}

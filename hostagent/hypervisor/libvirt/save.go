@@ -46,7 +46,7 @@ func (d *Driver) save(ctx context.Context, instance string, epoch int64, to io.W
 		return errors.New("a backup of the guest's disks is in progress")
 	}
 
-	socket, err := d.memorySocket(ctx, instance)
+	socket, err := d.prepareMemorySocket(ctx, instance)
 	if err != nil {
 		return err
 	}
@@ -59,7 +59,7 @@ func (d *Driver) save(ctx context.Context, instance string, epoch int64, to io.W
 		return err
 	}
 
-	allow, err := d.stopJobs(ctx, instance, dom)
+	allow, err := d.stopDiskJobs(ctx, instance, dom)
 	if err != nil {
 		return err
 	}
@@ -125,7 +125,7 @@ func (q qmp) disableMigrationHandshakes() error {
 
 // prepareMemorySocket returns the path for the socket that carries a guest's memory, and removes any stale socket
 // there.
-func (d *Driver) memorySocket(ctx context.Context, instance string) (string, error) {
+func (d *Driver) prepareMemorySocket(ctx context.Context, instance string) (string, error) {
 	path, err := d.DiskSocket(ctx, instance, "memory")
 	if err != nil {
 		return "", err
@@ -169,7 +169,7 @@ func (d *Driver) Restore(ctx context.Context, spec hypervisor.Spec, from io.Read
 
 	var later []hypervisor.Device
 	err = d.startTuned(ctx, d.withHostSettings(ctx, spec), func(spec hypervisor.Spec) error {
-		def, lacking, err := restoreDefinition(d.opt.Prefix, string(saved[:len(saved)-1]), spec)
+		def, lacking, err := definitionForRestore(d.opt.Prefix, string(saved[:len(saved)-1]), spec)
 		if err != nil {
 			return fail(err)
 		}
@@ -208,7 +208,9 @@ func (d *Driver) Restore(ctx context.Context, spec hypervisor.Spec, from io.Read
 const cpuComment, endComment = "<!-- host processor: ", " -->"
 
 // appendCPUComment records the host's processor model after a guest's definition, so that checkCPU can compare it.
-func withCPU(definition, cpu string) string { return definition + cpuComment + cpu + endComment }
+func appendCPUComment(definition, cpu string) string {
+	return definition + cpuComment + cpu + endComment
+}
 
 // checkCPU fails if the saved definition records another processor model than cpu, which is this host's model. QEMU
 // would load the memory anyway, and the guest would crash at the first instruction that this processor lacks.
@@ -222,7 +224,7 @@ func checkCPU(saved, cpu string) error {
 
 // definitionForRestore returns the definition of a guest that waits for saved memory. It also returns the devices of spec
 // that the saved guest lacked.
-func restoreDefinition(prefix, saved string, spec hypervisor.Spec) (def *libvirtxml.Domain, later []hypervisor.Device, err error) {
+func definitionForRestore(prefix, saved string, spec hypervisor.Spec) (def *libvirtxml.Domain, later []hypervisor.Device, err error) {
 	if err := checkCPU(saved, spec.Host.CPU); err != nil {
 		return nil, nil, err
 	}
@@ -272,7 +274,7 @@ func (d *Driver) loadMemory(ctx context.Context, instance string, from io.Reader
 		return err
 	}
 
-	socket, err := d.memorySocket(ctx, instance)
+	socket, err := d.prepareMemorySocket(ctx, instance)
 	if err != nil {
 		return err
 	}

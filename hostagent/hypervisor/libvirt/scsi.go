@@ -22,7 +22,7 @@ func moveDisksToSCSI(d *libvirtxml.Domain, spec hypervisor.Spec) {
 		return cmp.Or(cmp.Compare(len(a.Target.Dev), len(b.Target.Dev)), cmp.Compare(a.Target.Dev, b.Target.Dev))
 	})
 	for n := range disks {
-		asSCSI(&disks[n], disks[:n])
+		convertToSCSI(&disks[n], disks[:n])
 	}
 }
 
@@ -36,7 +36,7 @@ func addSCSIController(d *libvirtxml.Domain) {
 
 // convertToSCSI turns a virtio disk into a SCSI disk. It gives the disk the first SCSI target (a device's number on the
 // controller) that none of others uses, and that is not reserved for CD drives.
-func asSCSI(disk *libvirtxml.DomainDisk, others []libvirtxml.DomainDisk) {
+func convertToSCSI(disk *libvirtxml.DomainDisk, others []libvirtxml.DomainDisk) {
 	port := 0
 	hasPort := func(d libvirtxml.DomainDisk) bool { return d.Target != nil && d.Target.Dev == portName(port) }
 	for (port >= firstCDPort && port < sataPorts) || slices.ContainsFunc(others, hasPort) {

@@ -55,7 +55,7 @@ func (d *Driver) Signal(ctx context.Context, instance string, epoch int64, s hyp
 
 	// Resuming can make QEMU reopen the guest's files, which fails if they have the wrong owner. Repair that and retry.
 	if err != nil && s == hypervisor.Resume && g.State == hypervisor.Paused {
-		if took, other := d.takeDisks(ctx, dom); other != nil {
+		if took, other := d.chownGuestFiles(ctx, dom); other != nil {
 			err = errors.Join(err, other)
 		} else if took {
 			err = do()
@@ -70,10 +70,10 @@ func (d *Driver) Signal(ctx context.Context, instance string, epoch int64, s hyp
 	}
 
 	if s == hypervisor.Forget {
-		d.forgetReboots(instance)
+		d.forgetEvents(instance)
 		d.pullLocks.Delete(instance)
 		d.diskLocks.Delete(instance)
-		if err := hostProfiles.remove(profileName(instance)); err != nil {
+		if err := hostProfileDir.remove(profileName(instance)); err != nil {
 			d.opt.Log.Warn("cannot delete the guest's AppArmor profile", "instance_id", instance, "err", err)
 		}
 	}
@@ -83,7 +83,7 @@ func (d *Driver) Signal(ctx context.Context, instance string, epoch int64, s hyp
 // chownGuestFiles makes QEMU's user the owner of the files that a guest writes, and reports whether any had another
 // owner. On shared storage, libvirt on the other host of a migration can make root their owner. QEMU keeps running
 // then, but fails when it reopens them to gain or give up write access.
-func (d *Driver) takeDisks(ctx context.Context, dom golibvirt.Domain) (took bool, err error) {
+func (d *Driver) chownGuestFiles(ctx context.Context, dom golibvirt.Domain) (took bool, err error) {
 	def, err := d.liveDomain(ctx, dom)
 	if err != nil {
 		return false, err

@@ -15,7 +15,7 @@ func setSMBIOS(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	type entry = libvirtxml.DomainSysInfoEntry
 	vendor := "Mica"
 	if spec.AmazonFirmware {
-		vendor = amazon
+		vendor = amazonVendor
 	}
 	system := []entry{{Name: "manufacturer", Value: vendor}, {Name: "product", Value: "Mica instance"}}
 	board := []entry{{Name: "manufacturer", Value: vendor}}
@@ -47,26 +47,26 @@ func setSMBIOS(d *libvirtxml.Domain, spec hypervisor.Spec) {
 		BaseBoard: []libvirtxml.DomainSysInfoBaseBoard{{Entry: board}},
 	}}}
 	if spec.AmazonFirmware {
-		amazonFirmware(d.SysInfo[0].SMBIOS)
+		setAmazonFirmware(d.SysInfo[0].SMBIOS)
 	}
 }
 
 // amazonVendor is the vendor name in the SMBIOS tables of current EC2 instances.
-const amazon = "Amazon EC2"
+const amazonVendor = "Amazon EC2"
 
 // setAmazonFirmware sets Amazon EC2 as the vendor of the BIOS and the chassis, because tools such as Chef's Ohai and
 // Ansible recognize EC2 by that name. The BIOS table then comes from QEMU, and not from the firmware. QEMU sets the
 // table's "virtual machine" bit, without which systemd would assume a bare-metal EC2 instance. The date is needed
 // because Linux avoids some features on firmware of unknown age.
-func amazonFirmware(s *libvirtxml.DomainSysInfoSMBIOS) {
+func setAmazonFirmware(s *libvirtxml.DomainSysInfoSMBIOS) {
 	type entry = libvirtxml.DomainSysInfoEntry
 	s.BIOS = &libvirtxml.DomainSysInfoBIOS{Entry: []entry{
-		{Name: "vendor", Value: amazon},
+		{Name: "vendor", Value: amazonVendor},
 		{Name: "version", Value: "1.0"},
 		{Name: "date", Value: "10/16/2017"},
 	}}
 	s.Chassis = &libvirtxml.DomainSysInfoChassis{Entry: []entry{
-		{Name: "manufacturer", Value: amazon},
-		{Name: "asset", Value: amazon},
+		{Name: "manufacturer", Value: amazonVendor},
+		{Name: "asset", Value: amazonVendor},
 	}}
 }

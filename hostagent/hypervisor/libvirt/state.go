@@ -13,7 +13,7 @@ import (
 func guestState(state, reason int32) (s hypervisor.State, end hypervisor.End, stalled bool) {
 	switch golibvirt.DomainState(state) {
 	case golibvirt.DomainShutoff:
-		return hypervisor.Ended, endOf(golibvirt.DomainShutoffReason(reason)), false
+		return hypervisor.Ended, translateShutoffReason(golibvirt.DomainShutoffReason(reason)), false
 	case golibvirt.DomainPaused:
 		switch golibvirt.DomainPausedReason(reason) {
 		case golibvirt.DomainPausedShuttingDown:
@@ -28,7 +28,7 @@ func guestState(state, reason int32) (s hypervisor.State, end hypervisor.End, st
 }
 
 // translateShutoffReason translates libvirt's reason for a guest's end into Mica's.
-func endOf(reason golibvirt.DomainShutoffReason) hypervisor.End {
+func translateShutoffReason(reason golibvirt.DomainShutoffReason) hypervisor.End {
 	switch reason {
 	case golibvirt.DomainShutoffShutdown: // libvirt does not say who asked for it; Driver.shutdownCause finds that out
 		return hypervisor.EndPoweroff

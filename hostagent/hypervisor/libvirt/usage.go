@@ -62,13 +62,13 @@ type measurementSet struct {
 }
 
 // maxMeasurements is the maximum number of measurements in progress. Further measurements are refused.
-const maxMeasuring = 3
+const maxMeasurements = 3
 
 // begin registers a measurement. It returns false if the instance already has one, or if too many are in progress.
 func (m *measurementSet) begin(instance string) bool {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if len(m.instances) == maxMeasuring || slices.Contains(m.instances, instance) {
+	if len(m.instances) == maxMeasurements || slices.Contains(m.instances, instance) {
 		return false
 	}
 	m.instances = append(m.instances, instance)

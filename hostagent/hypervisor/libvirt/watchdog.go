@@ -8,7 +8,7 @@ import (
 
 // watchdogSlot is the watchdog's slot on the guest's main PCI bus; no other device uses it. The watchdog is a
 // conventional PCI device, not PCIe, so without a fixed slot libvirt would add a PCI bridge for it.
-const watchdogSlot uint = sataSlot
+const watchdogSlot uint = sataBaseSlot
 
 // addWatchdog adds a timer that resets the guest unless the guest keeps restarting the timer. The timer is idle until
 // the guest starts it, and again after each reset. It counts only while the guest runs, and QEMU preserves its state

@@ -64,16 +64,16 @@ func bench(t *testing.T) *hypervisortest.Bench {
 		}
 	}
 	return &hypervisortest.Bench{
-		Hypervisor: h,
-		Spec:       func(_ *testing.T, epoch int64) hypervisor.Spec { return spec(dir, epoch) },
-		ShutDown:   must(h.ShutDown),
-		Ready:      func(*testing.T, hypervisor.Spec) {},
-		Kill:       must(h.Crash),
-		PowerOff:   must(h.PowerOff),
-		Reboot:     must(h.RebootItself),
-		NIC:        newNIC(),
-		Disk:       newDisk(dir),
-		Timeout:    time.Second,
+		Hypervisor:  h,
+		Spec:        func(_ *testing.T, epoch int64) hypervisor.Spec { return spec(dir, epoch) },
+		ShutDown:    must(h.ShutDown),
+		WaitForBoot: func(*testing.T, hypervisor.Spec) {},
+		Kill:        must(h.Crash),
+		PowerOff:    must(h.PowerOff),
+		Reboot:      must(h.RebootItself),
+		NIC:         newNIC(),
+		Disk:        newDisk(dir),
+		Timeout:     time.Second,
 	}
 }
 

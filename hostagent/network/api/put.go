@@ -21,7 +21,7 @@ const maxResponse = 16 << 10
 // the response. It serves guests that cannot make the request themselves, because they do not trust Mica's certificate
 // authority. The API server sees an ordinary connection from that guest.
 func (s *Server) Put(ctx context.Context, vpcID string, from netip.Addr, path string, body []byte) (status int, response []byte, err error) {
-	pem, err := s.cfg.Trust(ctx)
+	pem, err := s.cfg.FetchCAs(ctx)
 	if err != nil {
 		return 0, nil, err
 	}

@@ -34,17 +34,17 @@ const (
 // Config has the functions through which a Server uses the rest of the host agent.
 type Config struct {
 	// FindBoot returns the boot (one run of an instance) of the guest that has the address ip in the VPC, or nil.
-	Boot func(vpcID string, ip netip.Addr) *agentpb.Boot
+	FindBoot func(vpcID string, ip netip.Addr) *agentpb.Boot
 	// InNamespace runs fn on a thread inside the VPC's network namespace. Sockets that fn creates stay in that
 	// namespace.
 	InNamespace func(vpcID string, fn func() error) error
 	// OpenStream opens the gRPC stream that carries one guest connection to a control plane server. who identifies the
 	// guest.
-	Visit func(ctx context.Context, who *agentpb.Visitor) (agentpb.Control_VisitClient, error)
+	OpenStream func(ctx context.Context, who *agentpb.Visitor) (agentpb.Control_VisitClient, error)
 	// FetchCAs returns the certificates of the API's certificate authorities in PEM. Server.Put verifies the API with
 	// them.
-	Trust func(context.Context) ([]byte, error)
-	Log   *slog.Logger // nil is slog.Default()
+	FetchCAs func(context.Context) ([]byte, error)
+	Log      *slog.Logger // nil is slog.Default()
 }
 
 // Server relays the API connections of guests in any number of VPCs.
@@ -69,7 +69,7 @@ func (s *Server) siteOf(vpcID string) listenSite {
 	return listenSite{
 		name: vpcID, address: Address, inNamespace: func(fn func() error) error { return s.cfg.InNamespace(vpcID, fn) },
 		identify: func(from netip.Addr) *agentpb.Visitor {
-			if boot := s.cfg.Boot(vpcID, from); boot != nil {
+			if boot := s.cfg.FindBoot(vpcID, from); boot != nil {
 				return &agentpb.Visitor{InstanceId: boot.GetInstanceId()}
 			}
 			return nil
@@ -154,7 +154,7 @@ func (s *Server) relay(ctx context.Context, at listenSite, c net.Conn, from neti
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	late := time.AfterFunc(openTimeout, cancel)
-	stream, err := s.cfg.Visit(ctx, who)
+	stream, err := s.cfg.OpenStream(ctx, who)
 	late.Stop()
 	if err != nil {
 		return err

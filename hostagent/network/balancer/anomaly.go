@@ -27,7 +27,7 @@ func mitigationCommands(c configuration, before, now map[string]statRow) (comman
 		// (requests), hrsp_5xx (5xx responses), econ (connection errors) and eresp (response errors).
 		targets, all := map[string]outcome{}, outcome{}
 		for name, s := range now {
-			if s["pxname"] != group || !c.servers[name].serves {
+			if s["pxname"] != group || !c.servers[name].serving {
 				continue
 			}
 			grown := func(column string) float64 { return max(0, s.number(column)-before[name].number(column)) }

@@ -185,7 +185,7 @@ func TestAnomalyMitigation(t *testing.T) {
 		return slices.Equal(weights(), []string{"10", "100", "100"})
 	})
 	stats, _ := haproxyIn(s.dir).stats()
-	if got := mitigationCommands(configure(s.wanted.Load(), nil), stats, stats); len(got) != 1 || !strings.HasSuffix(got[0], " weight 20") {
+	if got := mitigationCommands(buildConfiguration(s.wanted.Load(), nil), stats, stats); len(got) != 1 || !strings.HasSuffix(got[0], " weight 20") {
 		t.Errorf("after a period without failures: %q", got)
 	}
 }

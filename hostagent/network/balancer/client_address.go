@@ -23,7 +23,7 @@ func (w *writer) preservesClientIP(g *agentpb.Balancer_TargetGroup) bool {
 // IPv6 clients, appear to come from w.PrivateIp.
 func (w *writer) writeRelayRules(g *agentpb.Balancer_TargetGroup) {
 	if w.preservesClientIP(g) {
-		w.line(`  tcp-request content set-var(txn.source) ipv4(%[1]s)
+		w.writeLine(`  tcp-request content set-var(txn.source) ipv4(%[1]s)
   tcp-request content set-var(txn.source) src if { dst %[1]s }
   tcp-request content set-dst var(txn.source)`, w.PrivateIp)
 	}
@@ -38,9 +38,9 @@ func (w *writer) serverAddress(g *agentpb.Balancer_TargetGroup, t *agentpb.Balan
 	}
 
 	relay := plan.RelayAddress(ip)
-	switch owner, taken := w.relays[relay]; {
+	switch owner, taken := w.relayTargets[relay]; {
 	case !taken:
-		w.relays[relay], w.kernelRules.Relayed = ip, append(w.kernelRules.Relayed, ip)
+		w.relayTargets[relay], w.kernelRules.Relayed = ip, append(w.kernelRules.Relayed, ip)
 		if t.SeesClient {
 			w.kernelRules.ClientIPTargets = append(w.kernelRules.ClientIPTargets, ip)
 		}

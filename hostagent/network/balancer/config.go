@@ -32,7 +32,7 @@ type configuration struct {
 // server is a target in HAProxy's configuration.
 type server struct {
 	line              string // the address and options on its "server" line
-	serves            bool   // it receives new requests
+	serving           bool   // it receives new requests
 	usesCookie        bool   // a cookie keeps each client's requests on the same target
 	closesConnections bool   // its connections end when it stops serving
 }
@@ -46,11 +46,11 @@ type writer struct {
 	*agentpb.Balancer                           // the load balancer to buildConfiguration
 	text              bytes.Buffer              // HAProxy's configuration file so far
 	digest            hash.Hash                 // becomes configuration.version
-	relays            map[netip.Addr]netip.Addr // the target that each stand-in source address (plan.RelayAddress) encodes
+	relayTargets      map[netip.Addr]netip.Addr // the target that each stand-in source address (plan.RelayAddress) encodes
 }
 
 // writeLine appends a line to the configuration file and includes it in the version digest.
-func (w *writer) line(format string, args ...any) {
+func (w *writer) writeLine(format string, args ...any) {
 	fmt.Fprintf(io.MultiWriter(&w.text, w.digest), format+"\n", args...)
 }
 
@@ -93,9 +93,9 @@ func isHTTP(protocol string) bool { return strings.HasPrefix(protocol, "HTTP") }
 func backendName(arn string) string { return "g" + path.Base(arn) }
 
 // buildConfiguration builds the configuration of a load balancer, given the health of its targets.
-func configure(b *agentpb.Balancer, health healthByTarget) configuration {
+func buildConfiguration(b *agentpb.Balancer, health healthByTarget) configuration {
 	w := &writer{Balancer: b, digest: sha256.New(), configuration: configuration{files: map[string][]byte{}, servers: map[string]server{}}}
-	w.kernelRules.UDP, w.relays = map[uint16][]netip.AddrPort{}, map[netip.Addr]netip.Addr{}
+	w.kernelRules.UDP, w.relayTargets = map[uint16][]netip.AddrPort{}, map[netip.Addr]netip.Addr{}
 
 	idle := intAttribute(b.Attributes, "idle_timeout.timeout_seconds", 60)
 	if strings.Contains(b.Arn, ":loadbalancer/net/") {
@@ -104,7 +104,7 @@ func configure(b *agentpb.Balancer, health healthByTarget) configuration {
 
 	// HAProxy's worker processes run as the user nobody (65534) in a chroot. With "expose-fd listeners", the new worker
 	// after a reload takes over the listening sockets.
-	w.line(`global
+	w.writeLine(`global
   chroot %s
   uid 65534
   gid 65534
@@ -128,17 +128,17 @@ defaults
 			w.recordClientIPUDP(l)
 		}
 		if l.Protocol != "UDP" {
-			w.frontend(l)
+			w.writeFrontend(l)
 		}
 	}
 	for _, g := range b.Groups {
-		w.backend(g, health)
+		w.writeBackend(g, health)
 	}
 	w.forwardInKernel()
 
 	// Store the version as HAProxy's description. The command "show info" then tells which version HAProxy is running.
 	w.version = fmt.Sprintf("%.8x", w.digest.Sum(nil))
-	w.line("global\n  description %s", w.version)
+	w.writeLine("global\n  description %s", w.version)
 	w.files[configFile] = w.text.Bytes()
 	return w.configuration
 }
@@ -197,10 +197,10 @@ func (w *writer) addUDPListener(l *agentpb.Balancer_Listener, health healthByTar
 }
 
 // writeFrontend writes the HAProxy frontend of a listener: the section that accepts clients on the listener's port.
-func (w *writer) frontend(l *agentpb.Balancer_Listener) {
-	w.line("frontend port%d\n  bind :%[1]d%s", l.Port, w.tlsOptions(l))
+func (w *writer) writeFrontend(l *agentpb.Balancer_Listener) {
+	w.writeLine("frontend port%d\n  bind :%[1]d%s", l.Port, w.tlsOptions(l))
 	if w.DualStack { // a separate IPv6 socket keeps IPv4 clients from appearing as ::ffff:a.b.c.d
-		w.line("  bind :::%d v6only%s", l.Port, w.tlsOptions(l))
+		w.writeLine("  bind :::%d v6only%s", l.Port, w.tlsOptions(l))
 	}
 
 	if isHTTP(l.Protocol) {
@@ -208,11 +208,11 @@ func (w *writer) frontend(l *agentpb.Balancer_Listener) {
 		return
 	}
 
-	w.logs(l)
+	w.logSettings(l)
 	if seconds := idleTimeout(l); seconds > 0 {
-		w.line("  timeout client %ds", seconds)
+		w.writeLine("  timeout client %ds", seconds)
 	}
-	w.line("  default_backend %s", backendName(defaultGroup(l)))
+	w.writeLine("  default_backend %s", backendName(defaultGroup(l)))
 }
 
 // maxIdleTimeout is the longest idle timeout of a TCP listener, in seconds.
@@ -273,38 +273,38 @@ func (w *writer) tlsOptions(l *agentpb.Balancer_Listener) string {
 }
 
 // writeBackend writes the HAProxy backend of a target group: the section that lists each target as a server.
-func (w *writer) backend(g *agentpb.Balancer_TargetGroup, health healthByTarget) {
+func (w *writer) writeBackend(g *agentpb.Balancer_TargetGroup, health healthByTarget) {
 	name, options := backendName(g.Arn), serverOptions(g)
 	w.backends = append(w.backends, name)
-	w.line("backend %s # servers have%s", name, options)
+	w.writeLine("backend %s # servers have%s", name, options)
 
 	algorithm := map[string]string{"least_outstanding_requests": "leastconn", "weighted_random": "random"}[g.Attributes["load_balancing.algorithm.type"]]
 	if isHTTP(g.Protocol) {
-		w.line("  mode http")
+		w.writeLine("  mode http")
 	}
 	if slices.ContainsFunc(w.Listeners, func(l *agentpb.Balancer_Listener) bool { return idleTimeout(l) > 0 && defaultGroup(l) == g.Arn }) {
 		// Use the longest timeout here, so that each listener's own timeout applies.
-		w.line("  timeout tunnel 0\n  timeout server %ds", maxIdleTimeout)
+		w.writeLine("  timeout tunnel 0\n  timeout server %ds", maxIdleTimeout)
 	}
 	if g.Attributes["load_balancing.algorithm.anomaly_mitigation"] == "on" {
 		w.mitigated = append(w.mitigated, name)
 		// This line changes the version, so turning mitigation off causes a reload, which restores the weights.
-		w.line("  # anomaly mitigation")
+		w.writeLine("  # anomaly mitigation")
 	}
 
 	switch cookie := g.Attributes["stickiness.app_cookie.cookie_name"]; {
 	case g.Attributes["stickiness.enabled"] != "true":
 	case !isHTTP(g.Protocol):
 		algorithm = "source"
-		w.line("  hash-type consistent")
+		w.writeLine("  hash-type consistent")
 	case g.Attributes["stickiness.type"] == "app_cookie" && cookie != "":
-		w.line("  dynamic-cookie-key %s\n  cookie %s prefix nocache dynamic", name, quote(cookie))
+		w.writeLine("  dynamic-cookie-key %s\n  cookie %s prefix nocache dynamic", name, quote(cookie))
 	default:
-		w.line("  dynamic-cookie-key %s\n  cookie AWSALB insert indirect nocache dynamic maxidle %ds attr Max-Age=604800", name, intAttribute(g.Attributes, "stickiness.lb_cookie.duration_seconds", 86400))
+		w.writeLine("  dynamic-cookie-key %s\n  cookie AWSALB insert indirect nocache dynamic maxidle %ds attr Max-Age=604800", name, intAttribute(g.Attributes, "stickiness.lb_cookie.duration_seconds", 86400))
 	}
 
 	w.writeRelayRules(g)
-	w.line("  balance %s", cmp.Or(algorithm, "roundrobin"))
+	w.writeLine("  balance %s", cmp.Or(algorithm, "roundrobin"))
 
 	// The server lines are left out of the version digest, because commands to the running HAProxy change servers
 	// without a reload.
@@ -314,10 +314,10 @@ func (w *writer) backend(g *agentpb.Balancer_TargetGroup, health healthByTarget)
 		if err != nil {
 			continue
 		}
-		s := server{line: w.serverAddress(g, t, to) + options, serves: slices.Contains(serves, t), closesConnections: endsConnections(g) && health[t.Id].GetState() == unhealthy}
+		s := server{line: w.serverAddress(g, t, to) + options, serving: slices.Contains(serves, t), closesConnections: endsConnections(g) && health[t.Id].GetState() == unhealthy}
 		s.usesCookie = isHTTP(g.Protocol) && g.Attributes["stickiness.enabled"] == "true"
 		w.servers[name+"/"+serverName(to)] = s
-		fmt.Fprintf(&w.text, "  server %s %s %s\n", serverName(to), s.line, map[bool]string{true: "enabled", false: "disabled"}[s.serves])
+		fmt.Fprintf(&w.text, "  server %s %s %s\n", serverName(to), s.line, map[bool]string{true: "enabled", false: "disabled"}[s.serving])
 	}
 }
 

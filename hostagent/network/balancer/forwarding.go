@@ -31,7 +31,7 @@ func (w *writer) forwardInKernel() {
 		for _, l := range w.Listeners {
 			// The kernel has one idle timeout for all listeners.
 			plain := strings.HasPrefix(l.Protocol, "TCP") && timeout(l) == w.kernelRules.IdleSeconds
-			if plain && defaultGroup(l) == g.Arn && len(group.Serving) > 0 && !w.needsProxy(g) {
+			if plain && defaultGroup(l) == g.Arn && len(group.ActiveTargets) > 0 && !w.needsProxy(g) {
 				group.Ports = append(group.Ports, uint16(l.Port))
 			}
 		}
@@ -48,7 +48,7 @@ func (w *writer) needsProxy(g *agentpb.Balancer_TargetGroup) bool {
 // tcpGroup returns a target group's IPv4 targets for the kernel's rules: those that get new connections, and those that
 // may keep their open connections. Both follow the targets' state in HAProxy's configuration.
 func (w *writer) tcpGroup(g *agentpb.Balancer_TargetGroup) plan.TCPGroup {
-	group := plan.TCPGroup{Name: backendName(g.Arn), KeepsClient: w.preservesClientIP(g)}
+	group := plan.TCPGroup{Name: backendName(g.Arn), PreservesClientIP: w.preservesClientIP(g)}
 	for _, t := range g.Targets {
 		to, _ := netip.ParseAddrPort(t.Address)
 		if !to.Addr().Is4() {
@@ -56,11 +56,11 @@ func (w *writer) tcpGroup(g *agentpb.Balancer_TargetGroup) plan.TCPGroup {
 		}
 
 		s := w.servers[group.Name+"/"+serverName(to)]
-		if s.serves {
-			group.Serving = append(group.Serving, to)
+		if s.serving {
+			group.ActiveTargets = append(group.ActiveTargets, to)
 		}
-		if s.serves || !s.closesConnections {
-			group.Connected = append(group.Connected, to)
+		if s.serving || !s.closesConnections {
+			group.RetainedTargets = append(group.RetainedTargets, to)
 		}
 	}
 	return group

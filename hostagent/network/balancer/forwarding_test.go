@@ -35,9 +35,9 @@ func TestWhatTheKernelForwards(t *testing.T) {
 			}}},
 		}
 		c.edit(b)
-		g := configure(b, healthByTarget{"well": {State: healthy}, "ill": {State: unhealthy}}).kernelRules.TCP[0]
-		if fmt.Sprint(g.Ports) != c.ports || fmt.Sprint(g.Connected) != c.connected {
-			t.Errorf("%s: ports %v and connected targets %v, want %s and %s", name, g.Ports, g.Connected, c.ports, c.connected)
+		g := buildConfiguration(b, healthByTarget{"well": {State: healthy}, "ill": {State: unhealthy}}).kernelRules.TCP[0]
+		if fmt.Sprint(g.Ports) != c.ports || fmt.Sprint(g.RetainedTargets) != c.connected {
+			t.Errorf("%s: ports %v and connected targets %v, want %s and %s", name, g.Ports, g.RetainedTargets, c.ports, c.connected)
 		}
 	}
 }

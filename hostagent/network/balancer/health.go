@@ -69,7 +69,7 @@ type checker struct {
 func (n *node) syncCheckers(ctx context.Context, b *agentpb.Balancer) healthByTarget {
 	out, before := healthByTarget{}, n.checkers
 	n.checkers = map[string]*checker{}
-	n.logsChecks.Store(b.Attributes["health_check_logs.s3.enabled"] == "true")
+	n.logsHealthChecks.Store(b.Attributes["health_check_logs.s3.enabled"] == "true")
 
 	for _, g := range b.Groups {
 		for _, t := range g.Targets {

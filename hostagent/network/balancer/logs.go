@@ -25,44 +25,44 @@ const (
 	// These prefixes begin an HAProxy log line if connection logs are on, and tell whether the request
 	// was the first on its connection. HAProxy has only one log format per listener, so such a line carries two
 	// entries: after the prefix come the connection log's entry, a tab, and the access log's entry if there is one.
-	firstRequest, laterRequest = "connection=1 ", "connection=- "
+	firstRequestPrefix, laterRequestPrefix = "connection=1 ", "connection=- "
 )
 
 // logEntry is one line of a log, and the folder of the log that it belongs to.
 type logEntry struct{ folder, line string }
 
 // logSettings writes the lines of HAProxy's configuration that turn on a listener's access log and connection log.
-func (w *writer) logs(l *agentpb.Balancer_Listener) {
+func (w *writer) logSettings(l *agentpb.Balancer_Listener) {
 	access, connections := w.enabled("access_logs.s3.enabled"), w.enabled("connection_logs.s3.enabled")
 	if !access && !connections {
 		return
 	}
 
-	w.line("  log /%s len %d format raw local0", logSocket, maxLogLine)
+	w.writeLine("  log /%s len %d format raw local0", logSocket, maxLogLine)
 	format := ""
 	start := strings.ToLower(l.Protocol) + " " + logTime + " %ci:%cp %s "
 	if !isHTTP(l.Protocol) {
 		format = start + "%Tc %Tt %U %B %sslv %sslc"
 	} else if access {
-		w.line("  http-request capture req.fhdr(user-agent) len 256")
+		w.writeLine("  http-request capture req.fhdr(user-agent) len 256")
 		format = start + "%TR %Tr %Td %ST %U %B %{+Q,+E}r %{+Q,+E}[capture.req.hdr(0)]"
 	}
 
 	// Only a connection's first request sets the variable txn.first, so that each connection is logged once.
 	if connections {
-		w.line("  http-request set-var(txn.first) int(1) if !{ var(sess.logged) -m found }\n  http-request set-var(sess.logged) int(1)")
+		w.writeLine("  http-request set-var(txn.first) int(1) if !{ var(sess.logged) -m found }\n  http-request set-var(sess.logged) int(1)")
 		format = logTime + ` %ci:%cp %fp %sslv %sslc %{+Q}[ssl_c_s_dn(,0,rfc2253),json] %{+Q}[fc_err_str]` + "\t" + format
-		w.line("  error-log-format %s", quote(firstRequest+format))
+		w.writeLine("  error-log-format %s", quote(firstRequestPrefix+format))
 		format = "connection=%[var(txn.first)] " + format
 	}
-	w.line("  log-format %s", quote(format))
+	w.writeLine("  log-format %s", quote(format))
 }
 
 // logEntries splits a line from HAProxy into the entries of the connection log and the access log.
 func logEntries(line string) (out []logEntry) {
-	if first := strings.HasPrefix(line, firstRequest); first || strings.HasPrefix(line, laterRequest) {
+	if first := strings.HasPrefix(line, firstRequestPrefix); first || strings.HasPrefix(line, laterRequestPrefix) {
 		var connection string
-		connection, line, _ = strings.Cut(line[len(firstRequest):], "\t")
+		connection, line, _ = strings.Cut(line[len(firstRequestPrefix):], "\t")
 		if first {
 			out = append(out, logEntry{connectionLogs, connection})
 		}
@@ -76,7 +76,7 @@ func logEntries(line string) (out []logEntry) {
 // logHealthCheck logs the result f of a health check of the target at address, if the load balancer has health check
 // logs. It drops the entry if the queue is full.
 func (n *node) logHealthCheck(g *agentpb.Balancer_TargetGroup, address string, f *targetHealth, began time.Time) {
-	if !n.logsChecks.Load() {
+	if !n.logsHealthChecks.Load() {
 		return
 	}
 

@@ -59,8 +59,8 @@ type node struct {
 	running  sync.WaitGroup      // the node's background goroutines
 	traffic  traffic             // the traffic since the last report of metrics
 
-	logQueue   chan logEntry // log entries that wait for flushLogs
-	logsChecks atomic.Bool   // health check logs are on
+	logQueue         chan logEntry // log entries that wait for flushLogs
+	logsHealthChecks atomic.Bool   // health check logs are on
 
 	// baseline holds HAProxy's statistics from the time baselineAt. They are compared with the next statistics to find
 	// targets that fail unusually often, which then get fewer requests (ELB's "anomaly mitigation").
@@ -102,7 +102,7 @@ func Run(ctx context.Context, cfg Config) error {
 
 			cfg.Report(status)
 			if !now.Equal(lastPeriod) && !lastPeriod.IsZero() {
-				n.measure(b, status.Targets, lastPeriod)
+				n.reportMetrics(b, status.Targets, lastPeriod)
 			}
 			applied, lastPeriod = b, now
 		}
@@ -123,10 +123,10 @@ func (n *node) apply(ctx context.Context, b *agentpb.Balancer, health healthByTa
 		}
 	}
 
-	want := configure(b, health)
+	want := buildConfiguration(b, health)
 	if !want.kernelRules.Empty() {
 		if counted, err := n.KernelCounters(); err == nil {
-			n.traffic.readKernel(counted, want.kernelRules.TCP)
+			n.traffic.addKernelCounters(counted, want.kernelRules.TCP)
 		} else if ctx.Err() == nil { // a warning suffices, because the next reading includes the missed traffic
 			n.Log.Warn("cannot read the traffic counters of a load balancer node", "node", n.ID, "err", err)
 		}
@@ -135,7 +135,7 @@ func (n *node) apply(ctx context.Context, b *agentpb.Balancer, health healthByTa
 	spreadErr := n.SetKernelRules(want.kernelRules) // the rules must exist before HAProxy connects to a new target
 	var err error
 	if n.proxy.PID() == 0 {
-		n.traffic.restart()
+		n.traffic.resetLastReading()
 		if err = n.proxy.write(want.files); err == nil {
 			err = n.InNamespace(func() error { return n.proxy.start(ctx, systemd.Host{}) })
 		}
@@ -156,12 +156,12 @@ func (n *node) update(ctx context.Context, want configuration) error {
 	if err != nil {
 		return err
 	}
-	n.traffic.read(stats)
+	n.traffic.addHAProxyCounters(stats)
 
 	var refused error
 	if n.proxy.version() != want.version {
 		if refused = n.proxy.reload(ctx, want); refused == nil {
-			n.traffic.restart()
+			n.traffic.resetLastReading()
 			n.baseline = nil
 			return nil
 		}
@@ -201,16 +201,16 @@ func serverCommands(c configuration, stats map[string]statRow) []string {
 			}
 		}
 		switch serves := have != nil && have["status"] != "MAINT"; {
-		case s.serves && !serves:
+		case s.serving && !serves:
 			enable = append(enable, "set server "+name+" state ready")
-		case !s.serves && serves:
+		case !s.serving && serves:
 			// In the state "drain", clients with a session cookie would still reach the server.
 			disable = append(disable, "set server "+name+" state maint")
 			if s.closesConnections {
 				disable = append(disable, "shutdown sessions server "+name)
 			}
 		// A disabled server still has connections (scur), and their time to finish is over.
-		case !s.serves && s.closesConnections && have.number("scur") > 0:
+		case !s.serving && s.closesConnections && have.number("scur") > 0:
 			disable = append(disable, "shutdown sessions server "+name)
 		}
 	}

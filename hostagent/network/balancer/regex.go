@@ -30,7 +30,7 @@ func (w *writer) conditions(n int, r *agentpb.Balancer_Route) string {
 		}
 		acl := fmt.Sprintf("rule%d.%d", n, k)
 		for _, v := range c.Values {
-			w.line("  acl %s %s", acl, matchClause(c, v))
+			w.writeLine("  acl %s %s", acl, matchClause(c, v))
 		}
 		when += " " + acl
 	}
@@ -48,7 +48,7 @@ func (w *writer) conditions(n int, r *agentpb.Balancer_Route) string {
 
 	// Store the number of the matching rule in txn.rule. The regular expressions then run only once, and a rewritten
 	// request cannot stop matching its rule.
-	w.line("  http-request set-var(txn.rule) int(%d) %s%s", n, when, acls)
+	w.writeLine("  http-request set-var(txn.rule) int(%d) %s%s", n, when, acls)
 	return fmt.Sprintf("if %s { var(txn.rule) -m int %d }", unrouted, n)
 }
 
@@ -71,12 +71,12 @@ func (w *writer) regexCondition(acl string, c *agentpb.Balancer_Condition, when 
 	for _, expression := range c.Regexes {
 		p, err := ruleregex.Condition(expression, c.Field != "path-pattern")
 		if err != nil { // the API has already rejected invalid expressions
-			w.line("  acl %s always_false", acl)
+			w.writeLine("  acl %s always_false", acl)
 			w.fail(http.StatusInternalServerError, when)
 			continue
 		}
 		for _, sample := range samples {
-			w.line("  acl %s %s -m reg %s", acl, sample, quote(p.Match))
+			w.writeLine("  acl %s %s -m reg %s", acl, sample, quote(p.Match))
 			w.failAtLimit(sample, p, when)
 		}
 	}
@@ -84,7 +84,7 @@ func (w *writer) regexCondition(acl string, c *agentpb.Balancer_Condition, when 
 
 // fail writes a rule that answers with an error status under the given condition.
 func (w *writer) fail(status int, when string) {
-	w.line("  http-request return status %d %s", status, when)
+	w.writeLine("  http-request return status %d %s", status, when)
 }
 
 // failAtLimit writes a rule that answers with status 500 if matching p against a sample (HAProxy's term for a value
@@ -121,17 +121,17 @@ func (w *writer) rewrite(target rewriteTarget, transform *agentpb.Balancer_Rewri
 
 	// Copy the value to the scratch header if the expression matches.
 	const scratch = "req.fhdr(" + scratchHeader + ")"
-	w.line("  http-request del-header %s %s", scratchHeader, when)
+	w.writeLine("  http-request del-header %s %s", scratchHeader, when)
 	w.failAtLimit(target.sample, r.Applies, when)
-	w.line("  http-request set-header %s %%[%s] %s { %[2]s -m reg %[4]s }", scratchHeader, target.sample, when, quote(r.Applies.Match))
+	w.writeLine("  http-request set-header %s %%[%s] %s { %[2]s -m reg %[4]s }", scratchHeader, target.sample, when, quote(r.Applies.Match))
 
 	// Rewrite the copy.
 	when += " { req.fhdr_cnt(" + scratchHeader + ") gt 0 }"
 	w.failAtLimit(scratch, r.Groups, when)
-	w.line("  http-request replace-header %s %s %s %s", scratchHeader, quote(r.Groups.Match), quote(r.Replacement), when)
+	w.writeLine("  http-request replace-header %s %s %s %s", scratchHeader, quote(r.Groups.Match), quote(r.Replacement), when)
 
 	// Validate the result before it replaces the original.
 	w.fail(http.StatusInternalServerError, fmt.Sprintf("%s !{ %s -m reg %s }", when, scratch, quote(target.valid)))
-	w.line("  http-request %s %%[%s] %s", target.action, scratch, when)
-	w.line("  http-request del-header %s %s", scratchHeader, when)
+	w.writeLine("  http-request %s %%[%s] %s", target.action, scratch, when)
+	w.writeLine("  http-request del-header %s %s", scratchHeader, when)
 }

@@ -11,7 +11,7 @@ import (
 
 // counterColumns are the columns of HAProxy's statistics that become metrics: sessions, bytes in and out, and responses by
 // status class.
-var counters = []string{"stot", "bin", "bout", "hrsp_2xx", "hrsp_3xx", "hrsp_4xx", "hrsp_5xx"}
+var counterColumns = []string{"stot", "bin", "bout", "hrsp_2xx", "hrsp_3xx", "hrsp_4xx", "hrsp_5xx"}
 
 // traffic accumulates how much HAProxy's and the kernel's traffic counters have grown since metrics were last reported.
 type traffic struct {
@@ -23,14 +23,14 @@ type traffic struct {
 	// "/BACKEND" for HAProxy's own total of the backend.
 	increase map[[2]string]float64
 
-	forwarded *plan.BalancerCounters // the last reading of the kernel's counters, or nil
+	lastKernel *plan.BalancerCounters // the last reading of the kernel's counters, or nil
 }
 
 // resetLastReading sets the previous reading to zero, because a new HAProxy process counts from zero.
-func (t *traffic) restart() { t.last = map[string]statRow{} }
+func (t *traffic) resetLastReading() { t.last = map[string]statRow{} }
 
 // addHAProxyCounters adds the growth of HAProxy's counters between the previous reading and stats.
-func (t *traffic) read(stats map[string]statRow) {
+func (t *traffic) addHAProxyCounters(stats map[string]statRow) {
 	if t.last == nil {
 		t.last = stats
 	}
@@ -42,7 +42,7 @@ func (t *traffic) read(stats map[string]statRow) {
 		} else if s["svname"] == "FRONTEND" {
 			of = "FRONTEND"
 		}
-		for _, c := range counters {
+		for _, c := range counterColumns {
 			t.increase[[2]string{c, of}] += max(0, s.number(c)-t.last[name].number(c))
 		}
 	}
@@ -51,8 +51,8 @@ func (t *traffic) read(stats map[string]statRow) {
 
 // addKernelCounters adds the traffic that the kernel has forwarded directly to targets since the previous reading. It
 // is counted under HAProxy's column names.
-func (t *traffic) readKernel(now plan.BalancerCounters, groups []plan.TCPGroup) {
-	last := cmp.Or(t.forwarded, &now)
+func (t *traffic) addKernelCounters(now plan.BalancerCounters, groups []plan.TCPGroup) {
+	last := cmp.Or(t.lastKernel, &now)
 	growth := func(now, last uint64) float64 {
 		if now < last { // the forwarding rule was replaced, which resets its counter
 			return float64(now)
@@ -64,12 +64,12 @@ func (t *traffic) readKernel(now plan.BalancerCounters, groups []plan.TCPGroup) 
 	for _, g := range groups {
 		t.increase[[2]string{"stot", g.Name + "/BACKEND"}] += growth(now.Connections[g.Chain()], last.Connections[g.Chain()])
 	}
-	t.forwarded = &now
+	t.lastKernel = &now
 }
 
 // reportMetrics reports and clears the traffic of the period that started at began. It uses CloudWatch's metric names,
 // first for each target group and then for the whole node.
-func (n *node) measure(b *agentpb.Balancer, health healthByTarget, began time.Time) {
+func (n *node) reportMetrics(b *agentpb.Balancer, health healthByTarget, began time.Time) {
 	defer clear(n.traffic.increase)
 	grown := func(column, of string) float64 { return n.traffic.increase[[2]string{column, of}] }
 	all := map[string]float64{"ProcessedBytes": grown("bin", "FRONTEND") + grown("bout", "FRONTEND")}

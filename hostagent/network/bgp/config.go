@@ -72,12 +72,12 @@ func (c *configuration) text() string {
 
 // nonAlphanumeric matches the characters that must be replaced when an address becomes part of a name in BIRD's
 // configuration.
-var notInSymbols = regexp.MustCompile(`[^A-Za-z0-9]`)
+var nonAlphanumeric = regexp.MustCompile(`[^A-Za-z0-9]`)
 
 // writePeer writes the configuration of the BGP session with the router p. The session is named after the router's
 // address, so that adding or removing other routers does not restart it.
 func (c *configuration) writePeer(b *strings.Builder, p Peer) {
-	fmt.Fprintf(b, "protocol bgp peer_%s {\n", notInSymbols.ReplaceAllString(p.Address.String(), "_"))
+	fmt.Fprintf(b, "protocol bgp peer_%s {\n", nonAlphanumeric.ReplaceAllString(p.Address.String(), "_"))
 	fmt.Fprintf(b, "\tlocal port %d as %d;\n\tneighbor %s as %d;\n", c.Port, c.AS, p.Address.WithZone(""), p.AS)
 	if zone := p.Address.Zone(); zone != "" {
 		fmt.Fprintf(b, "\tinterface \"%s\";\n\tdirect;\n", zone)

@@ -58,7 +58,7 @@ func ParseAS(text string) (uint32, error) {
 
 // deviceNamePattern matches the zone of a link-local IPv6 address: the network device's name after the %. It allows
 // only safe characters, because the name is written unescaped into BIRD's configuration.
-var deviceName = regexp.MustCompile(`^[A-Za-z0-9_.-]{1,15}$`)
+var deviceNamePattern = regexp.MustCompile(`^[A-Za-z0-9_.-]{1,15}$`)
 
 // ParsePeers parses peers of the form ADDRESS or ADDRESS=AS. A peer without an AS number gets own, the host's number.
 func ParsePeers(list []string, own uint32) (out []Peer, err error) {
@@ -70,7 +70,7 @@ func ParsePeers(list []string, own uint32) (out []Peer, err error) {
 		switch {
 		case err != nil || p.Address.Is4In6() || (!p.Address.IsGlobalUnicast() && !p.Address.IsLinkLocalUnicast()):
 			return nil, fmt.Errorf("%q must be a router's ADDRESS or ADDRESS=AS, such as 192.168.1.1=64512", text)
-		case needsZone && !deviceName.MatchString(p.Address.Zone()), !needsZone && p.Address.Zone() != "":
+		case needsZone && !deviceNamePattern.MatchString(p.Address.Zone()), !needsZone && p.Address.Zone() != "":
 			return nil, fmt.Errorf("%q: a link-local IPv6 address needs its device, as in fe80::1%%eth0, and other addresses have none", text)
 		case slices.ContainsFunc(out, func(o Peer) bool { return o.Address == p.Address }):
 			return nil, fmt.Errorf("%s is listed twice", p.Address)

@@ -20,7 +20,7 @@ const (
 	// maxClients limits the connected clients of one OpenVPN server, to bound its memory.
 	maxClients = 1024
 	// minPoolPrefixLength is the prefix length of the largest block from which OpenVPN can assign client addresses.
-	largestPool = 16
+	minPoolPrefixLength = 16
 	// timeoutGrace is how many seconds longer OpenVPN's own session timeout is than the timeout that the host agent
 	// enforces. The agent must end a session first, because only the agent can tell a client not to reconnect.
 	timeoutGrace = 60
@@ -69,7 +69,7 @@ func configure(v *agentpb.ClientVPN, as account) (files, error) {
 		// privileges.
 		"dev " + plan.VPNDevice, "disable-dco", "ifconfig-noexec", "route-noexec", "persist-tun", "persist-key",
 		"local " + address.String(), fmt.Sprint("port ", v.Port),
-		"topology subnet", "server " + withMask(netip.PrefixFrom(clients.Masked().Addr(), max(clients.Bits(), largestPool))),
+		"topology subnet", "server " + withMask(netip.PrefixFrom(clients.Masked().Addr(), max(clients.Bits(), minPoolPrefixLength))),
 		fmt.Sprint("max-clients ", maxClients), "duplicate-cn", "keepalive 5 20",
 		"cert server.crt", "key server.key", "ca clients.crt", "dh none", "tls-version-min 1.2",
 		"data-ciphers AES-256-GCM:AES-128-GCM:CHACHA20-POLY1305",

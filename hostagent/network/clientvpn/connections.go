@@ -20,13 +20,13 @@ const (
 
 // history holds a VPN server's open and recently ended connections.
 type history struct {
-	node string                   // the VPN server's ID, which makes the connection IDs unique
-	all  []*agentpb.VPNConnection // oldest first
+	serverID string                   // the VPN server's ID, which makes the connection IDs unique
+	all      []*agentpb.VPNConnection // oldest first
 }
 
 // idOf returns a connection's ID. It is deterministic, so a restarted agent derives the same ID.
 func (h *history) idOf(c client) string {
-	return fmt.Sprintf("cvpn-connection-%x", sha256.Sum256(fmt.Append(nil, h.node, c.clientID, " ", c.connectedUnix)))[:len("cvpn-connection-")+17]
+	return fmt.Sprintf("cvpn-connection-%x", sha256.Sum256(fmt.Append(nil, h.serverID, c.clientID, " ", c.connectedUnix)))[:len("cvpn-connection-")+17]
 }
 
 // update records the clients that are connected now. arrived are those that connected since the last call, even if they

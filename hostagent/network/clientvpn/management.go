@@ -88,12 +88,12 @@ func (m *management) query(command string) (answer []string, err error) {
 
 // verifyErrorPattern matches OpenVPN's log message about a rejected certificate. It captures the client's address and
 // the reason.
-var verifyError = regexp.MustCompile(`^>LOG:\d+,\w*,([\d.]+:\d+) VERIFY ERROR: depth=\d+, error=([^:]+):`)
+var verifyErrorPattern = regexp.MustCompile(`^>LOG:\d+,\w*,([\d.]+:\d+) VERIFY ERROR: depth=\d+, error=([^:]+):`)
 
 // handleNotification records one line of a notification about a new or refused client. Polling the list of clients is
 // not enough, because it misses a client that connects and leaves between two polls.
 func (m *management) handleNotification(line string) {
-	if match := verifyError.FindStringSubmatch(line); match != nil && len(m.refused) < maxRefusals {
+	if match := verifyErrorPattern.FindStringSubmatch(line); match != nil && len(m.refused) < maxRefusals {
 		m.refused = append(m.refused, refusal{realAddress: match[1], reason: match[2]})
 	}
 

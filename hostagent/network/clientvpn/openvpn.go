@@ -49,7 +49,7 @@ func Sweep(runDir string, keep func(eni string) bool) error {
 }
 
 // unprivilegedAccount returns the user "nobody" and that user's group, whose name differs between distributions.
-func unprivileged() (account, error) {
+func unprivilegedAccount() (account, error) {
 	u, err := user.Lookup("nobody")
 	if err != nil {
 		return account{}, err

@@ -56,7 +56,7 @@ type Server struct {
 
 // New returns a Server, with the connection history that was saved before the agent restarted. Nothing runs before Run.
 func New(cfg Config) *Server {
-	s := &Server{cfg: cfg, process: openvpnIn(cfg.Dir), history: history{node: cfg.ID}}
+	s := &Server{cfg: cfg, process: openvpnIn(cfg.Dir), history: history{serverID: cfg.ID}}
 	var saved agentpb.VPNConnectionList
 	if data, err := os.ReadFile(s.process.Path(connectionsFile)); err == nil && proto.Unmarshal(data, &saved) == nil {
 		s.history.all = saved.Connections
@@ -66,7 +66,7 @@ func New(cfg Config) *Server {
 
 // Run supervises OpenVPN until ctx ends. OpenVPN keeps running after that, until Sweep stops it.
 func (s *Server) Run(ctx context.Context) error {
-	as, err := unprivileged()
+	as, err := unprivilegedAccount()
 	if err != nil {
 		return err
 	}

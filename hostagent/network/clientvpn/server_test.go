@@ -63,7 +63,7 @@ func TestAuthorizationRulesRestartNothing(t *testing.T) {
 }
 
 func TestHistory(t *testing.T) {
-	h, now := history{node: "a"}, time.Unix(1000, 0)
+	h, now := history{serverID: "a"}, time.Unix(1000, 0)
 	brief, staying := client{clientID: 1, connectedUnix: 1000}, client{clientID: 2, connectedUnix: 1000}
 	if began, ended := h.update([]client{brief, staying}, []client{staying}, now); len(began) != 2 || len(ended) != 1 || ended[0].Id != h.idOf(brief) {
 		t.Errorf("began %v, ended %v", began, ended)

@@ -30,11 +30,11 @@ const (
 func advertisement(g guest6, routerMAC net.HardwareAddr) []byte {
 	const guestHops = 64
 	lease, route := uint32(leaseTime/time.Second), uint32(0)
-	if g.routed {
+	if g.getsDefaultRoute {
 		route = lease
 	}
 	var preference byte
-	if !g.primary && g.routed { // RFC 4191, section 2.2, requires the medium preference with a lifetime of zero
+	if !g.primary && g.getsDefaultRoute { // RFC 4191, section 2.2, requires the medium preference with a lifetime of zero
 		preference = preferenceLow
 	}
 

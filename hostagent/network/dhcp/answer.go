@@ -23,7 +23,7 @@ func parseRequest(f frame) (*dhcpv4.DHCPv4, bool) {
 
 // answer returns the reply to a request (RFC 2131, table 4), or nil if the request gets no reply.
 func answer(req *dhcpv4.DHCPv4, g guest) *dhcpv4.DHCPv4 {
-	forThisServer := req.ServerIdentifier() == nil || req.ServerIdentifier().Equal(ip4(g.router()))
+	forThisServer := req.ServerIdentifier() == nil || req.ServerIdentifier().Equal(toNetIP(g.router()))
 	switch req.MessageType() {
 	case dhcpv4.MessageTypeDiscover:
 		return reply(req, g, dhcpv4.MessageTypeOffer)
@@ -35,13 +35,13 @@ func answer(req *dhcpv4.DHCPv4, g guest) *dhcpv4.DHCPv4 {
 		switch {
 		case !forThisServer:
 			return nil // the client accepted another server's offer
-		case want.Equal(ip4(g.ip)):
+		case want.Equal(toNetIP(g.ip)):
 			return reply(req, g, dhcpv4.MessageTypeAck)
 		default:
 			return nak(req, g)
 		}
 	case dhcpv4.MessageTypeInform:
-		if !forThisServer || !req.ClientIPAddr.Equal(ip4(g.ip)) {
+		if !forThisServer || !req.ClientIPAddr.Equal(toNetIP(g.ip)) {
 			return nil
 		}
 		return reply(req, g, dhcpv4.MessageTypeAck)
@@ -61,21 +61,21 @@ func reply(req *dhcpv4.DHCPv4, g guest, kind dhcpv4.MessageType) *dhcpv4.DHCPv4 
 		rep.ClientIPAddr = net.IPv4zero.To4()
 	}
 	if !inform {
-		rep.YourIPAddr = ip4(g.ip)
+		rep.YourIPAddr = toNetIP(g.ip)
 		rep.UpdateOption(dhcpv4.OptIPAddressLeaseTime(leaseTime))
 		rep.UpdateOption(dhcpv4.OptRenewTimeValue(renewTime))
 		rep.UpdateOption(dhcpv4.OptRebindingTimeValue(rebindTime))
 	}
 
-	rep.UpdateOption(dhcpv4.OptSubnetMask(net.CIDRMask(g.onLink().Bits(), 32)))
+	rep.UpdateOption(dhcpv4.OptSubnetMask(net.CIDRMask(g.onLinkPrefix().Bits(), 32)))
 	if !g.ipv6Only() {
-		rep.UpdateOption(dhcpv4.OptRouter(ip4(g.router())))
+		rep.UpdateOption(dhcpv4.OptRouter(toNetIP(g.router())))
 	}
-	rep.UpdateOption(dhcpv4.OptBroadcastAddress(broadcast(g.onLink())))
+	rep.UpdateOption(dhcpv4.OptBroadcastAddress(broadcastAddress(g.onLinkPrefix())))
 
 	var dns []net.IP
 	for _, a := range g.dns {
-		dns = append(dns, ip4(a))
+		dns = append(dns, toNetIP(a))
 	}
 	if len(dns) > 0 {
 		rep.UpdateOption(dhcpv4.OptDNS(dns...))
@@ -90,12 +90,12 @@ func reply(req *dhcpv4.DHCPv4, g guest, kind dhcpv4.MessageType) *dhcpv4.DHCPv4 
 	if len(g.netbios) > 0 {
 		rep.UpdateOption(dhcpv4.OptNetBIOSNameServers(g.netbios...))
 	}
-	if g.netbiosNode > 0 {
-		rep.UpdateOption(dhcpv4.Option{Code: dhcpv4.OptionNetBIOSOverTCPIPNodeType, Value: dhcpv4.OptionGeneric{Data: []byte{g.netbiosNode}}})
+	if g.netbiosNodeType > 0 {
+		rep.UpdateOption(dhcpv4.Option{Code: dhcpv4.OptionNetBIOSOverTCPIPNodeType, Value: dhcpv4.OptionGeneric{Data: []byte{g.netbiosNodeType}}})
 	}
 
-	if g.host != "" {
-		rep.UpdateOption(dhcpv4.OptHostName(g.host))
+	if g.hostName != "" {
+		rep.UpdateOption(dhcpv4.OptHostName(g.hostName))
 	}
 	rep.UpdateOption(dhcpv4.Option{Code: dhcpv4.OptionInterfaceMTU, Value: dhcpv4.Uint16(g.mtu)})
 	return rep
@@ -119,7 +119,7 @@ func baseReply(req *dhcpv4.DHCPv4, g guest, kind dhcpv4.MessageType) *dhcpv4.DHC
 	}
 
 	rep.UpdateOption(dhcpv4.OptMessageType(kind))
-	rep.UpdateOption(dhcpv4.OptServerIdentifier(ip4(g.router())))
+	rep.UpdateOption(dhcpv4.OptServerIdentifier(toNetIP(g.router())))
 	// RFC 6842 requires a reply to repeat the client's identifier.
 	if id := req.Options.Get(dhcpv4.OptionClientIdentifier); len(id) > 0 {
 		rep.UpdateOption(dhcpv4.OptGeneric(dhcpv4.OptionClientIdentifier, id))
@@ -154,7 +154,7 @@ func replyFrame(req, rep *dhcpv4.DHCPv4, g guest) frame {
 func resolvers(vpc *agentpb.VPC) []netip.Addr {
 	options := vpc.GetDhcp()
 	if options == nil {
-		return baseResolver(vpc)
+		return vpcResolver(vpc)
 	}
 
 	var out []netip.Addr
@@ -162,7 +162,7 @@ func resolvers(vpc *agentpb.VPC) []netip.Addr {
 		if a, err := netip.ParseAddr(s); err == nil && a.Is4() {
 			out = append(out, a)
 		} else if s == providedDNS {
-			out = append(out, baseResolver(vpc)...)
+			out = append(out, vpcResolver(vpc)...)
 		}
 	}
 	return out
@@ -172,7 +172,7 @@ func resolvers(vpc *agentpb.VPC) []netip.Addr {
 func ipv4Addresses(list []string) (out []net.IP) {
 	for _, s := range list {
 		if a, err := netip.ParseAddr(s); err == nil && a.Is4() {
-			out = append(out, ip4(a))
+			out = append(out, toNetIP(a))
 		}
 	}
 	return out
@@ -180,7 +180,7 @@ func ipv4Addresses(list []string) (out []net.IP) {
 
 // vpcResolver returns the address of the VPC's own DNS resolver as a list of one, or nil if the VPC has no valid CIDR
 // block. As on EC2, it is the start of the first block plus two, such as 10.0.0.2.
-func baseResolver(vpc *agentpb.VPC) []netip.Addr {
+func vpcResolver(vpc *agentpb.VPC) []netip.Addr {
 	if len(vpc.GetCidrs()) == 0 {
 		return nil
 	}
@@ -197,7 +197,7 @@ func baseResolver(vpc *agentpb.VPC) []netip.Addr {
 //
 // The result is "" unless the name has only letters, digits and dashes, because DHCP client scripts in guests are known
 // to use it unchecked.
-func hostLabel(vpc *agentpb.VPC, ip netip.Addr, b *agentpb.Boot) string {
+func shortHostName(vpc *agentpb.VPC, ip netip.Addr, b *agentpb.Boot) string {
 	name := b.GetMetadata().GetHostname()
 	all := b.GetInterfaces()
 	byResource := strings.HasPrefix(name, b.GetInstanceId()+".") && len(all) > 0 && all[0].GetPrivateIp() == ip.String()
@@ -215,10 +215,10 @@ func hostLabel(vpc *agentpb.VPC, ip netip.Addr, b *agentpb.Boot) string {
 	return label
 }
 
-func ip4(a netip.Addr) net.IP { return net.IP(a.AsSlice()) }
+func toNetIP(a netip.Addr) net.IP { return net.IP(a.AsSlice()) }
 
 // broadcastAddress returns the last address of an IPv4 prefix.
-func broadcast(p netip.Prefix) net.IP {
+func broadcastAddress(p netip.Prefix) net.IP {
 	b := p.Masked().Addr().As4()
 	for i := range b {
 		b[i] |= ^net.CIDRMask(p.Bits(), 32)[i]

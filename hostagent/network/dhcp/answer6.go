@@ -59,7 +59,7 @@ func answer6(req *dhcpv6.Message, g guest6, server dhcpv6.DUID) *dhcpv6.Message 
 	switch req.MessageType {
 	// Nothing changes, because addresses are permanently assigned to the interface.
 	case dhcpv6.MessageTypeRelease, dhcpv6.MessageTypeDecline:
-		rep.AddOption(status(iana.StatusSuccess, "done"))
+		rep.AddOption(statusOption(iana.StatusSuccess, "done"))
 		return rep
 	case dhcpv6.MessageTypeConfirm:
 		return confirm(req, rep, g)
@@ -80,7 +80,7 @@ func answer6(req *dhcpv6.Message, g guest6, server dhcpv6.DUID) *dhcpv6.Message 
 	return rep
 }
 
-func status(code iana.StatusCode, text string) dhcpv6.Option {
+func statusOption(code iana.StatusCode, text string) dhcpv6.Option {
 	return &dhcpv6.OptStatusCode{StatusCode: code, StatusMessage: text}
 }
 
@@ -96,9 +96,9 @@ func confirm(req, rep *dhcpv6.Message, g guest6) *dhcpv6.Message {
 	case len(held) == 0:
 		return nil
 	case slices.ContainsFunc(held, func(a netip.Addr) bool { return !slices.Contains(g.addresses, a) }):
-		rep.AddOption(status(iana.StatusNotOnLink, "the address does not belong to this interface"))
+		rep.AddOption(statusOption(iana.StatusNotOnLink, "the address does not belong to this interface"))
 	default:
-		rep.AddOption(status(iana.StatusSuccess, "the addresses belong to this interface"))
+		rep.AddOption(statusOption(iana.StatusSuccess, "the addresses belong to this interface"))
 	}
 	return rep
 }
@@ -134,7 +134,7 @@ func addSettings(rep *dhcpv6.Message, g guest6) {
 func addAssociations(req, rep *dhcpv6.Message, g guest6) {
 	for _, asked := range req.Options.IAPD() {
 		ia := &dhcpv6.OptIAPD{IaId: asked.IaId}
-		ia.Options.Add(status(iana.StatusNoPrefixAvail, "prefixes are not delegated"))
+		ia.Options.Add(statusOption(iana.StatusNoPrefixAvail, "prefixes are not delegated"))
 		rep.AddOption(ia)
 	}
 
@@ -144,13 +144,13 @@ func addAssociations(req, rep *dhcpv6.Message, g guest6) {
 		if n == 0 && len(g.addresses) > 0 {
 			first, ia.T1, ia.T2 = ia, renewTime, rebindTime
 		} else {
-			ia.Options.Add(status(iana.StatusNoAddrsAvail, "no address is assigned"))
+			ia.Options.Add(statusOption(iana.StatusNoAddrsAvail, "no address is assigned"))
 		}
 		rep.AddOption(ia)
 	}
 
 	const addressLen = 28 // the size of one address option
-	room := (g.mtu - ip6Len - udpLen - len(rep.ToBytes())) / addressLen
+	room := (g.mtu - ip6HeaderLen - udpHeaderLen - len(rep.ToBytes())) / addressLen
 	add := func(ia *dhcpv6.OptIANA, o *dhcpv6.OptIAAddress) {
 		room--
 		if room >= 0 {

@@ -8,9 +8,9 @@ import (
 
 // Header lengths in bytes.
 const (
-	etherLen = 14
-	ipLen    = 20
-	udpLen   = 8
+	etherHeaderLen = 14
+	ipHeaderLen    = 20
+	udpHeaderLen   = 8
 )
 
 // frame is a DHCP message on Ethernet.
@@ -24,36 +24,36 @@ type frame struct {
 // checksums, because guests often leave them to the network card (checksum offload), and a virtual card never fills
 // them in for traffic within the host.
 func parseFrame(b []byte) (frame, bool) {
-	if len(b) < etherLen+ipLen+udpLen || binary.BigEndian.Uint16(b[12:]) != 0x0800 {
+	if len(b) < etherHeaderLen+ipHeaderLen+udpHeaderLen || binary.BigEndian.Uint16(b[12:]) != 0x0800 {
 		return frame{}, false
 	}
 
 	f := frame{dstMAC: net.HardwareAddr(b[0:6:6]), srcMAC: net.HardwareAddr(b[6:12:12])}
-	ip := b[etherLen:]
+	ip := b[etherHeaderLen:]
 	head, total := int(ip[0]&15)*4, int(binary.BigEndian.Uint16(ip[2:]))
 	fragment := binary.BigEndian.Uint16(ip[6:])&0x3fff != 0
-	if ip[0]>>4 != 4 || head < ipLen || total < head+udpLen || total > len(ip) || ip[9] != 17 || fragment {
+	if ip[0]>>4 != 4 || head < ipHeaderLen || total < head+udpHeaderLen || total > len(ip) || ip[9] != 17 || fragment {
 		return frame{}, false
 	}
 
 	f.src, f.dst = netip.AddrFrom4([4]byte(ip[12:16])), netip.AddrFrom4([4]byte(ip[16:20]))
 	udp := ip[head:total]
 	n := int(binary.BigEndian.Uint16(udp[4:]))
-	if n < udpLen || n > len(udp) || binary.BigEndian.Uint16(udp[2:]) != serverPort {
+	if n < udpHeaderLen || n > len(udp) || binary.BigEndian.Uint16(udp[2:]) != serverPort {
 		return frame{}, false
 	}
-	f.payload = udp[udpLen:n]
+	f.payload = udp[udpHeaderLen:n]
 	return f, true
 }
 
 // bytes encodes the frame as a UDP datagram from the DHCP server's port to the client's port, including the checksums.
 func (f frame) bytes() []byte {
-	b := make([]byte, etherLen+ipLen+udpLen+len(f.payload))
+	b := make([]byte, etherHeaderLen+ipHeaderLen+udpHeaderLen+len(f.payload))
 	copy(b[0:6], f.dstMAC)
 	copy(b[6:12], f.srcMAC)
 	binary.BigEndian.PutUint16(b[12:], 0x0800)
 
-	ip := b[etherLen:]
+	ip := b[etherHeaderLen:]
 	ip[0] = 0x45 // IPv4, with a header of five 32-bit words
 	ip[1] = 0x10 // type of service "low delay", as other DHCP servers send
 	binary.BigEndian.PutUint16(ip[2:], uint16(len(ip)))
@@ -61,13 +61,13 @@ func (f frame) bytes() []byte {
 	src, dst := f.src.As4(), f.dst.As4()
 	copy(ip[12:16], src[:])
 	copy(ip[16:20], dst[:])
-	binary.BigEndian.PutUint16(ip[10:], ^checksum(0, ip[:ipLen]))
+	binary.BigEndian.PutUint16(ip[10:], ^checksum(0, ip[:ipHeaderLen]))
 
-	udp := ip[ipLen:]
+	udp := ip[ipHeaderLen:]
 	binary.BigEndian.PutUint16(udp[0:], serverPort)
 	binary.BigEndian.PutUint16(udp[2:], clientPort)
 	binary.BigEndian.PutUint16(udp[4:], uint16(len(udp)))
-	copy(udp[udpLen:], f.payload)
+	copy(udp[udpHeaderLen:], f.payload)
 
 	// The UDP checksum also covers a pseudo-header with the addresses, the protocol and the length.
 	pseudo := checksum(checksum(0, ip[12:20]), []byte{0, 17, udp[4], udp[5]})

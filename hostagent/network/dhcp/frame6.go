@@ -10,7 +10,7 @@ import (
 )
 
 const (
-	ip6Len = 40 // in bytes
+	ip6HeaderLen = 40 // in bytes
 
 	serverPort6 = 547 // the UDP port of a DHCPv6 server
 	clientPort6 = 546 // the UDP port of a DHCPv6 client
@@ -34,11 +34,11 @@ type frame6 struct {
 // parseFrame6 parses an Ethernet frame with an IPv6 packet. It does not verify checksums, because guests often leave
 // them to a network card that does not exist (checksum offload).
 func parseFrame6(b []byte) (frame6, bool) {
-	if len(b) < etherLen+ip6Len || binary.BigEndian.Uint16(b[12:]) != unix.ETH_P_IPV6 {
+	if len(b) < etherHeaderLen+ip6HeaderLen || binary.BigEndian.Uint16(b[12:]) != unix.ETH_P_IPV6 {
 		return frame6{}, false
 	}
-	ip := b[etherLen:]
-	end := ip6Len + int(binary.BigEndian.Uint16(ip[4:]))
+	ip := b[etherHeaderLen:]
+	end := ip6HeaderLen + int(binary.BigEndian.Uint16(ip[4:]))
 	if ip[0]>>4 != 6 || end > len(ip) {
 		return frame6{}, false
 	}
@@ -46,7 +46,7 @@ func parseFrame6(b []byte) (frame6, bool) {
 	return frame6{
 		dstMAC: net.HardwareAddr(b[0:6:6]), srcMAC: net.HardwareAddr(b[6:12:12]),
 		src: netip.AddrFrom16([16]byte(ip[8:24])), dst: netip.AddrFrom16([16]byte(ip[24:40])),
-		protocol: ip[6], hops: ip[7], body: ip[ip6Len:end],
+		protocol: ip[6], hops: ip[7], body: ip[ip6HeaderLen:end],
 	}, true
 }
 
@@ -69,38 +69,38 @@ func (f frame6) solicitsRouter() bool {
 
 // dhcpPayload returns the payload of a datagram that a client sent to the DHCPv6 server's port.
 func (f frame6) dhcpPayload() ([]byte, bool) {
-	if f.protocol != unix.IPPROTO_UDP || len(f.body) < udpLen || !f.src.IsLinkLocalUnicast() || f.src.Is4In6() {
+	if f.protocol != unix.IPPROTO_UDP || len(f.body) < udpHeaderLen || !f.src.IsLinkLocalUnicast() || f.src.Is4In6() {
 		return nil, false
 	}
 	n := int(binary.BigEndian.Uint16(f.body[4:]))
-	if n < udpLen || n > len(f.body) || binary.BigEndian.Uint16(f.body[2:]) != serverPort6 {
+	if n < udpHeaderLen || n > len(f.body) || binary.BigEndian.Uint16(f.body[2:]) != serverPort6 {
 		return nil, false
 	}
-	return f.body[udpLen:n], true
+	return f.body[udpHeaderLen:n], true
 }
 
 // replyDatagram6 returns a UDP datagram from the DHCPv6 server's port to the client's port, without its checksum.
 func replyDatagram6(payload []byte) []byte {
-	udp := make([]byte, udpLen, udpLen+len(payload))
+	udp := make([]byte, udpHeaderLen, udpHeaderLen+len(payload))
 	binary.BigEndian.PutUint16(udp[0:], serverPort6)
 	binary.BigEndian.PutUint16(udp[2:], clientPort6)
-	binary.BigEndian.PutUint16(udp[4:], uint16(udpLen+len(payload)))
+	binary.BigEndian.PutUint16(udp[4:], uint16(udpHeaderLen+len(payload)))
 	return append(udp, payload...)
 }
 
 // bytes encodes the frame, and fills in the checksum of its body.
 func (f frame6) bytes() []byte {
-	b := make([]byte, etherLen+ip6Len+len(f.body))
+	b := make([]byte, etherHeaderLen+ip6HeaderLen+len(f.body))
 	copy(b[0:6], f.dstMAC)
 	copy(b[6:12], f.srcMAC)
 	binary.BigEndian.PutUint16(b[12:], unix.ETH_P_IPV6)
 
-	ip := b[etherLen:]
+	ip := b[etherHeaderLen:]
 	ip[0], ip[6], ip[7] = 0x60, f.protocol, f.hops
 	binary.BigEndian.PutUint16(ip[4:], uint16(len(f.body)))
 	copy(ip[8:24], f.src.AsSlice())
 	copy(ip[24:40], f.dst.AsSlice())
-	body := ip[ip6Len:]
+	body := ip[ip6HeaderLen:]
 	copy(body, f.body)
 
 	// The checksum also covers a pseudo-header with the addresses, the protocol and the length.
@@ -120,12 +120,12 @@ func (f frame6) bytes() []byte {
 // routed traffic of a subnet crosses its bridge, so the kernel must filter out the rest instead of copying it to the
 // agent.
 var filter6 = []bpf.Instruction{
-	bpf.LoadAbsolute{Off: etherLen + 6, Size: 1}, // the IPv6 field "next header"
+	bpf.LoadAbsolute{Off: etherHeaderLen + 6, Size: 1}, // the IPv6 field "next header"
 	bpf.JumpIf{Cond: bpf.JumpNotEqual, Val: unix.IPPROTO_ICMPV6, SkipTrue: 2},
-	bpf.LoadAbsolute{Off: etherLen + ip6Len, Size: 1}, // the ICMPv6 type
+	bpf.LoadAbsolute{Off: etherHeaderLen + ip6HeaderLen, Size: 1}, // the ICMPv6 type
 	bpf.JumpIf{Cond: bpf.JumpEqual, Val: routerSolicitation, SkipTrue: 3, SkipFalse: 4},
 	bpf.JumpIf{Cond: bpf.JumpNotEqual, Val: unix.IPPROTO_UDP, SkipTrue: 3},
-	bpf.LoadAbsolute{Off: etherLen + ip6Len + 2, Size: 2}, // the UDP destination port
+	bpf.LoadAbsolute{Off: etherHeaderLen + ip6HeaderLen + 2, Size: 2}, // the UDP destination port
 	bpf.JumpIf{Cond: bpf.JumpNotEqual, Val: serverPort6, SkipTrue: 1},
 	bpf.RetConstant{Val: 2048}, // accept up to 2048 bytes
 	bpf.RetConstant{Val: 0},    // drop

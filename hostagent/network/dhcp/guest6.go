@@ -13,14 +13,14 @@ import (
 
 // guest6 is a guest's interface, with the settings that it gets from router advertisements and DHCPv6.
 type guest6 struct {
-	boot      *agentpb.Boot // the guest's current run, from start to stop
-	mac       net.HardwareAddr
-	subnet    netip.Prefix
-	addresses []netip.Addr
-	routed    bool // it has an IPv6 address or prefix
-	primary   bool // it is the guest's first interface
-	ipv6Only  bool // its subnet has no IPv4 block
-	mtu       int
+	boot             *agentpb.Boot // the guest's current run, from start to stop
+	mac              net.HardwareAddr
+	subnet           netip.Prefix
+	addresses        []netip.Addr
+	getsDefaultRoute bool // it has an IPv6 address or prefix
+	primary          bool // it is the guest's first interface
+	ipv6Only         bool // its subnet has no IPv4 block
+	mtu              int
 
 	// The DNS servers, time servers and DNS search domains, which are empty until loadOptions is called.
 	dns, ntp []net.IP
@@ -30,11 +30,11 @@ type guest6 struct {
 // fingerprint returns a string that changes whenever the guest needs a new router advertisement immediately, such as
 // after a start, a migration or an address change.
 func (g guest6) fingerprint() string {
-	return fmt.Sprint(g.boot.GetEpoch(), g.boot.GetFrom() != nil, g.addresses, g.routed, g.mtu)
+	return fmt.Sprint(g.boot.GetEpoch(), g.boot.GetFrom() != nil, g.addresses, g.getsDefaultRoute, g.mtu)
 }
 
 // interfacesOf returns those interfaces of the guest b that are attached to seg, the bridge of one subnet.
-func (s *Server) guestsOf(b *agentpb.Boot, seg Segment6) (out []guest6) {
+func (s *Server) interfacesOf(b *agentpb.Boot, seg Segment6) (out []guest6) {
 	for _, n := range b.GetInterfaces() {
 		if n.GetSubnetId() != seg.SubnetID || n.GetVpcId() != seg.VPCID || n.GetLan() != nil {
 			continue
@@ -50,7 +50,7 @@ func (s *Server) guestsOf(b *agentpb.Boot, seg Segment6) (out []guest6) {
 				g.addresses = append(g.addresses, a)
 			}
 		}
-		g.routed = len(g.addresses)+len(n.GetIpv6Prefixes()) > 0
+		g.getsDefaultRoute = len(g.addresses)+len(n.GetIpv6Prefixes()) > 0
 		out = append(out, g)
 	}
 	return out
@@ -58,7 +58,7 @@ func (s *Server) guestsOf(b *agentpb.Boot, seg Segment6) (out []guest6) {
 
 // lookup6 finds the guest interface that has the given MAC address and is attached to seg.
 func (s *Server) lookup6(seg Segment6, mac net.HardwareAddr) (guest6, bool) {
-	for _, g := range s.guestsOf(s.cfg.Guests.BootByMAC(seg.VPCID, mac.String()), seg) {
+	for _, g := range s.interfacesOf(s.cfg.Guests.BootByMAC(seg.VPCID, mac.String()), seg) {
 		if slices.Equal(g.mac, mac) {
 			return g, true
 		}
@@ -66,7 +66,7 @@ func (s *Server) lookup6(seg Segment6, mac net.HardwareAddr) (guest6, bool) {
 	return guest6{}, false
 }
 
-var domainName = lazy.Regexp(`^([a-zA-Z0-9_-]{1,63}\.)*[a-zA-Z0-9_-]{1,63}$`)
+var domainNamePattern = lazy.Regexp(`^([a-zA-Z0-9_-]{1,63}\.)*[a-zA-Z0-9_-]{1,63}$`)
 
 // loadOptions reads the IPv6 DNS servers, time servers and search domains from the VPC's DHCP options.
 //
@@ -88,7 +88,7 @@ func (g *guest6) loadOptions(vpc *agentpb.VPC) {
 	room := 255 // bytes for the search list, the same limit as in DHCPv4
 	for name := range strings.FieldsSeq(options.GetDomainName()) {
 		name = strings.TrimSuffix(name, ".")
-		if room -= len(name) + 2; room >= 0 && domainName.MatchString(name) {
+		if room -= len(name) + 2; room >= 0 && domainNamePattern.MatchString(name) {
 			g.search = append(g.search, name)
 		}
 	}

@@ -23,7 +23,7 @@ func (g *guest) ipv6Only() bool { return g.ip.IsLinkLocalUnicast() }
 // onLinkPrefix returns the addresses that the guest reaches without a router, normally its subnet. In an IPv6-only
 // subnet, the primary interface gets 169.254.0.0/16, so that it reaches the metadata, DNS and time services. Other
 // interfaces there get only their own address, so that traffic for those services always uses the primary interface.
-func (g *guest) onLink() netip.Prefix {
+func (g *guest) onLinkPrefix() netip.Prefix {
 	switch {
 	case !g.ipv6Only():
 		return g.subnet

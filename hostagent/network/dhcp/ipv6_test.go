@@ -80,7 +80,7 @@ func summary6(t testing.TB, f frame6, kind string) string {
 	if kind == "" {
 		return ""
 	}
-	m, err := dhcpv6.MessageFromBytes(f.body[udpLen:])
+	m, err := dhcpv6.MessageFromBytes(f.body[udpHeaderLen:])
 	require.NoError(t, err)
 	out := []string{m.MessageType.String()}
 	note := func(s *dhcpv6.OptStatusCode) {
@@ -154,8 +154,8 @@ func TestDHCPv6Answers(t *testing.T) {
 		many = append(many, fmt.Sprintf("2001:db8:0:1::1:%x", n))
 	}
 	l := newLink6(many...)
-	if f, _ := l.respond(requestFrame6(t, macA, solicit)); ip6Len+len(f.body) > l.cfg.MTU || ip6Len+len(f.body) < l.cfg.MTU-28 {
-		t.Errorf("the answer for 60 addresses has %d bytes, with an MTU of %d", ip6Len+len(f.body), l.cfg.MTU)
+	if f, _ := l.respond(requestFrame6(t, macA, solicit)); ip6HeaderLen+len(f.body) > l.cfg.MTU || ip6HeaderLen+len(f.body) < l.cfg.MTU-28 {
+		t.Errorf("the answer for 60 addresses has %d bytes, with an MTU of %d", ip6HeaderLen+len(f.body), l.cfg.MTU)
 	}
 }
 
@@ -230,7 +230,7 @@ func checkAnswer6(t *testing.T, b []byte) {
 	if n, err := vm.Run(b); n == 0 {
 		t.Errorf("the filter drops a frame that gets an answer: %v", err)
 	}
-	if f.dstMAC.String() != macA || net.HardwareAddr(b[6:12]).String() != macA || len(f.bytes()) > etherLen+l.cfg.MTU {
+	if f.dstMAC.String() != macA || net.HardwareAddr(b[6:12]).String() != macA || len(f.bytes()) > etherHeaderLen+l.cfg.MTU {
 		t.Errorf("an answer of %d bytes went to %s", len(f.bytes()), f.dstMAC)
 	}
 	if kind == kindAdvertisement {
@@ -271,7 +271,7 @@ func TestRouterPreference(t *testing.T) {
 		primary, routed bool
 		want            byte
 	}{{true, true, 0}, {false, true, preferenceLow}, {false, false, 0}} {
-		g := guest6{primary: c.primary, routed: c.routed, subnet: netip.MustParsePrefix("2001:db8::/64")}
+		g := guest6{primary: c.primary, getsDefaultRoute: c.routed, subnet: netip.MustParsePrefix("2001:db8::/64")}
 		if got := advertisement(g, routerMAC)[5] & preferenceBits; got != c.want {
 			t.Errorf("%+v: the preference is %#x", c, got)
 		}

@@ -45,7 +45,7 @@ const (
 	maxBurst = 30
 	// maxLimiters bounds the number of rate limiters. When it is reached, all of them are discarded, because nothing
 	// else removes the limiters of deleted interfaces.
-	maxBuckets = 10000
+	maxLimiters = 10000
 )
 
 // Guests looks up the guests on this host. A boot is one run of an instance, from start to stop.
@@ -81,8 +81,8 @@ type Config struct {
 type Server struct {
 	cfg Config
 
-	mu      sync.Mutex
-	buckets map[string]*rate.Limiter // the rate limiter of each interface, by VPC ID and MAC address
+	mu       sync.Mutex
+	limiters map[string]*rate.Limiter // the rate limiter of each interface, by VPC ID and MAC address
 }
 
 // New returns a Server.
@@ -99,7 +99,7 @@ func New(cfg Config) *Server {
 	if cfg.Answered == nil {
 		cfg.Answered = func(string) {}
 	}
-	return &Server{cfg: cfg, buckets: map[string]*rate.Limiter{}}
+	return &Server{cfg: cfg, limiters: map[string]*rate.Limiter{}}
 }
 
 // mtu returns the MTU that guests are told to use.
@@ -222,13 +222,13 @@ func (s *Server) allow(seg Segment, mac net.HardwareAddr) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	key := seg.VPCID + " " + mac.String()
-	b := s.buckets[key]
+	b := s.limiters[key]
 	if b == nil {
-		if len(s.buckets) >= maxBuckets {
-			clear(s.buckets)
+		if len(s.limiters) >= maxLimiters {
+			clear(s.limiters)
 		}
 		b = rate.NewLimiter(maxRate, maxBurst)
-		s.buckets[key] = b
+		s.limiters[key] = b
 	}
 	return b.Allow()
 }
@@ -260,7 +260,7 @@ func (s *Server) Lease(seg Segment, mac net.HardwareAddr) string {
 		router = g.router().String()
 	}
 
-	out := fmt.Sprintf("%s/%d router %s mtu %d lease %v", rep.YourIPAddr, g.onLink().Bits(), router, g.mtu, rep.IPAddressLeaseTime(0))
+	out := fmt.Sprintf("%s/%d router %s mtu %d lease %v", rep.YourIPAddr, g.onLinkPrefix().Bits(), router, g.mtu, rep.IPAddressLeaseTime(0))
 	for _, o := range []struct {
 		name  string
 		value string
@@ -330,18 +330,18 @@ func reserveServerPort(device string) (*os.File, error) {
 
 // guest is a guest's interface, with the settings that it gets from DHCP.
 type guest struct {
-	boot   *agentpb.Boot // the guest's current run, from start to stop
-	mac    net.HardwareAddr
-	ip     netip.Addr
-	subnet netip.Prefix
-	dns    []netip.Addr
-	domain string
-	host   string // the host name, without the domain
-	mtu    int
+	boot     *agentpb.Boot // the guest's current run, from start to stop
+	mac      net.HardwareAddr
+	ip       netip.Addr
+	subnet   netip.Prefix
+	dns      []netip.Addr
+	domain   string
+	hostName string // the host name, without the domain
+	mtu      int
 
-	primary      bool     // it is the guest's first interface
-	ntp, netbios []net.IP // the time servers, and the name servers for Windows networking (NetBIOS)
-	netbiosNode  byte     // how the guest resolves NetBIOS names; 0 if not set
+	primary         bool     // it is the guest's first interface
+	ntp, netbios    []net.IP // the time servers, and the name servers for Windows networking (NetBIOS)
+	netbiosNodeType byte     // how the guest resolves NetBIOS names; 0 if not set
 }
 
 // router returns the address of the subnet's router, which is also the DHCP server's. As on EC2, it is the start of the
@@ -377,14 +377,14 @@ func (g *guest) load(vpc *agentpb.VPC, subnetID string) bool {
 		g.ntp, g.netbios = ipv4Addresses(options.GetNtpServers()), ipv4Addresses(options.GetNetbiosNameServers())
 		// The valid node types (RFC 2132, section 8.7).
 		if t := options.GetNetbiosNodeType(); t == 1 || t == 2 || t == 4 || t == 8 {
-			g.netbiosNode = byte(t)
+			g.netbiosNodeType = byte(t)
 		}
 	}
 
-	g.host = hostLabel(vpc, g.ip, g.boot)
+	g.hostName = shortHostName(vpc, g.ip, g.boot)
 	g.dns = resolvers(vpc)
 	if g.ipv6Only() {
-		g.dropUnreachableServers(baseResolver(vpc))
+		g.dropUnreachableServers(vpcResolver(vpc))
 	}
 	return g.ip.Is4() && g.subnet.Contains(g.ip)
 }

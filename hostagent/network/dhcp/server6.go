@@ -86,7 +86,7 @@ func (l router6) loop(conn *packet.Conn, bridge *net.Interface) error {
 				nextBridgeCheck = now.Add(bridgeCheckInterval)
 			}
 			for _, g := range unsolicited.due(l.guests(), now) {
-				send(l.advertise(g), kindAdvertisement)
+				send(l.advertisementFrame(g), kindAdvertisement)
 			}
 			nextChangeCheck = now.Add(changeCheckInterval)
 			_ = conn.SetReadDeadline(nextChangeCheck) // this fails only on a closed socket, which the read reports
@@ -106,7 +106,7 @@ func (l router6) loop(conn *packet.Conn, bridge *net.Interface) error {
 // guests returns the interfaces of this host's guests that are attached to the segment.
 func (l router6) guests() (out []guest6) {
 	for _, b := range l.cfg.Boots(l.seg.VPCID) {
-		out = append(out, l.guestsOf(b, l.seg)...)
+		out = append(out, l.interfacesOf(b, l.seg)...)
 	}
 	return out
 }
@@ -116,7 +116,7 @@ const kindAdvertisement = "ROUTER-ADVERTISEMENT"
 
 // advertisementFrame returns the frame with an interface's router advertisement. The IP destination is a multicast
 // address, as usual, but the Ethernet destination is only that interface (RFC 6085).
-func (l router6) advertise(g guest6) frame6 {
+func (l router6) advertisementFrame(g guest6) frame6 {
 	return frame6{
 		srcMAC: l.mac, dstMAC: g.mac, src: l.seg.Router, dst: netip.IPv6LinkLocalAllNodes(),
 		protocol: unix.IPPROTO_ICMPV6, hops: onLinkHops, body: advertisement(g, l.mac),
@@ -138,7 +138,7 @@ func (l router6) respond(b []byte) (out frame6, kind string) {
 	}
 
 	if f.solicitsRouter() {
-		return l.advertise(g), kindAdvertisement
+		return l.advertisementFrame(g), kindAdvertisement
 	}
 
 	payload, ok := f.dhcpPayload()

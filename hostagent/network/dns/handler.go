@@ -151,7 +151,7 @@ func (r *rateLimiters) allow(asker string, now time.Time) bool {
 	defer r.mu.Unlock()
 	b := r.byClient[asker]
 	if b == nil {
-		if r.byClient == nil || len(r.byClient) >= maxBuckets { // start over, because nothing removes the entries of deleted interfaces
+		if r.byClient == nil || len(r.byClient) >= maxLimiters { // start over, because nothing removes the entries of deleted interfaces
 			r.byClient = map[string]*rate.Limiter{}
 		}
 		b = rate.NewLimiter(maxRate, maxRate)

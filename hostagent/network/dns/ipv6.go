@@ -37,9 +37,9 @@ func (s *zoneSet) addIPv6Name(n *agentpb.Name, by int) {
 func addressRecord(q dns.Question, ip netip.Addr) dns.RR {
 	switch all := q.Qtype == dns.TypeANY; {
 	case ip.Is4() && (all || q.Qtype == dns.TypeA):
-		return &dns.A{Hdr: header(q.Name, dns.TypeA), A: ip.AsSlice()}
+		return &dns.A{Hdr: recordHeader(q.Name, dns.TypeA), A: ip.AsSlice()}
 	case ip.Is6() && (all || q.Qtype == dns.TypeAAAA):
-		return &dns.AAAA{Hdr: header(q.Name, dns.TypeAAAA), AAAA: ip.AsSlice()}
+		return &dns.AAAA{Hdr: recordHeader(q.Name, dns.TypeAAAA), AAAA: ip.AsSlice()}
 	}
 	return nil
 }

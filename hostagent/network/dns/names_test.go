@@ -116,10 +116,10 @@ func TestQuestionsAreBounded(t *testing.T) {
 	if n := ask(secondaryAddr, 1000) + ask(guestAddr, 1000); n != maxRate/2 {
 		t.Errorf("%d half a second later, want %d", n, maxRate/2)
 	}
-	for i := range maxBuckets + 10 {
+	for i := range maxLimiters + 10 {
 		h.rates.allow(fmt.Sprint("eni-", i), now)
 	}
-	if len(h.rates.byClient) > maxBuckets {
+	if len(h.rates.byClient) > maxLimiters {
 		t.Errorf("%d buckets", len(h.rates.byClient))
 	}
 }

@@ -26,16 +26,16 @@ const (
 	port = 53
 	// refreshInterval is how often the server checks whether a VPC has DNS turned on and which addresses its resolver
 	// has.
-	refreshEvery = 2 * time.Second
+	refreshInterval = 2 * time.Second
 	// maxForwards limits the queries of one VPC that wait for the host's resolvers. maxForwardsPerClient limits those
 	// of one interface, so that one guest cannot block the others.
 	maxForwards          = 128
 	maxForwardsPerClient = 32
 	// maxRate limits the queries per second of each network interface. EC2 has the same limit, counted in packets.
-	maxRate    = 1024
-	maxBuckets = 10000 // at this many rate limiters, all are discarded, to free those of deleted interfaces
+	maxRate     = 1024
+	maxLimiters = 10000 // at this many rate limiters, all are discarded, to free those of deleted interfaces
 	// maxTCPConnections bounds the open TCP connections of one VPC.
-	maxTCP = 256
+	maxTCPConnections = 256
 )
 
 // VPCs looks up the VPCs on this host.
@@ -108,7 +108,7 @@ func (s *Server) Serve(ctx context.Context, vpcID string) error {
 		h.boot = func(a netip.Addr) *agentpb.Boot { return s.cfg.Boot(vpcID, a) }
 	}
 
-	ticker := time.NewTicker(refreshEvery)
+	ticker := time.NewTicker(refreshInterval)
 	defer ticker.Stop()
 	for {
 		vpc := s.cfg.VPCs.VPC(vpcID)
@@ -186,7 +186,7 @@ func resolverAddresses(vpc *agentpb.VPC) []netip.Addr {
 
 // listen opens a UDP and a TCP socket for each address.
 func (s *Server) listen(vpcID string, addrs []netip.Addr, h dns.Handler) (servers []*dns.Server, err error) {
-	lc := net.ListenConfig{Control: socketOptions}
+	lc := net.ListenConfig{Control: setSocketOptions}
 	lc.SetMultipathTCP(false)
 	conns := new(atomic.Int64)
 	err = s.cfg.InNamespace(vpcID, func() error {
@@ -220,7 +220,7 @@ func (s *Server) listen(vpcID string, addrs []netip.Addr, h dns.Handler) (server
 
 // setSocketOptions lets a restarted agent bind the port immediately (SO_REUSEADDR), even before the address is assigned
 // to a network device (IP_FREEBIND).
-func socketOptions(_, _ string, rc syscall.RawConn) error {
+func setSocketOptions(_, _ string, rc syscall.RawConn) error {
 	var err error
 	cerr := rc.Control(func(fd uintptr) {
 		if err = unix.SetsockoptInt(int(fd), unix.SOL_SOCKET, unix.SO_REUSEADDR, 1); err == nil {
@@ -261,7 +261,7 @@ func (l *boundedListener) Accept() (net.Conn, error) {
 		if err != nil {
 			return nil, err
 		}
-		if l.open.Add(1) <= maxTCP {
+		if l.open.Add(1) <= maxTCPConnections {
 			return &boundedConn{Conn: c, release: sync.OnceFunc(func() { l.open.Add(-1) })}, nil
 		}
 		l.open.Add(-1)

@@ -77,7 +77,7 @@ func (u *upstream) query(ctx context.Context, q dns.Question, dnssec, noCheck bo
 	for range queryAttempts {
 		for _, server := range u.list() {
 			var a *dns.Msg
-			if a, err = exchange(ctx, m, server); err == nil && usable(m, a) {
+			if a, err = exchange(ctx, m, server); err == nil && isDefiniteAnswer(m, a) {
 				return a, nil
 			}
 			if ctx.Err() != nil {
@@ -114,7 +114,7 @@ func exchange(ctx context.Context, m *dns.Msg, server string) (*dns.Msg, error) 
 
 // isDefiniteAnswer reports whether a answers q with success or "no such name". After any other response, the next
 // resolver is tried.
-func usable(q, a *dns.Msg) bool {
+func isDefiniteAnswer(q, a *dns.Msg) bool {
 	return a.Response && len(a.Question) == 1 && a.Question[0].Qtype == q.Question[0].Qtype &&
 		strings.EqualFold(a.Question[0].Name, q.Question[0].Name) &&
 		(a.Rcode == dns.RcodeSuccess || a.Rcode == dns.RcodeNameError)

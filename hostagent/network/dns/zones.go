@@ -240,7 +240,7 @@ func (z *zones) answer(q dns.Question, m *dns.Msg) bool {
 	_, known := s.forward[name]
 	if public, ok := s.publicAddress(name); ok && !known {
 		if q.Qtype == dns.TypeA || q.Qtype == dns.TypeANY {
-			m.Answer = append(m.Answer, &dns.A{Hdr: header(q.Name, dns.TypeA), A: net.IP(public.AsSlice())})
+			m.Answer = append(m.Answer, &dns.A{Hdr: recordHeader(q.Name, dns.TypeA), A: net.IP(public.AsSlice())})
 		} else {
 			m.Ns = []dns.RR{soa(s.publicDomain)}
 		}
@@ -296,7 +296,7 @@ func (s *zoneSet) answerReverse(name string, q dns.Question, m *dns.Msg) {
 				host = h
 			}
 		}
-		m.Answer = append(m.Answer, &dns.PTR{Hdr: header(q.Name, dns.TypePTR), Ptr: host})
+		m.Answer = append(m.Answer, &dns.PTR{Hdr: recordHeader(q.Name, dns.TypePTR), Ptr: host})
 	}
 }
 
@@ -321,7 +321,7 @@ func (s *zoneSet) isReverse(name string) bool {
 }
 
 // recordHeader returns the header for a record of the given type, with privateTTL.
-func header(name string, kind uint16) dns.RR_Header {
+func recordHeader(name string, kind uint16) dns.RR_Header {
 	return dns.RR_Header{Name: name, Rrtype: kind, Class: dns.ClassINET, Ttl: privateTTL}
 }
 

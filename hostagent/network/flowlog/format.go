@@ -56,7 +56,7 @@ var fieldVersions = map[string]int{
 
 // fieldNames splits a format such as "${srcaddr} ${dstaddr}" into the names of its fields. An empty format means
 // DefaultFormat.
-func fields(format string) []string {
+func fieldNames(format string) []string {
 	var out []string
 	for _, f := range strings.Fields(cmp.Or(format, DefaultFormat)) {
 		out = append(out, strings.TrimSuffix(strings.TrimPrefix(f, "${"), "}"))
@@ -73,7 +73,7 @@ func formatRecord(names []string, i *Interface, k recordKey, s recordTotals, sta
 	}
 	out := make([]string, len(names))
 	for n, name := range names {
-		out[n] = cmp.Or(interfaceField(name, version, i), windowField(name, s, status), "-")
+		out[n] = cmp.Or(interfaceField(name, version, i), timeOrStatusField(name, s, status), "-")
 		if out[n] == "-" && status == statusOK {
 			out[n] = cmp.Or(flowField(name, i, k, s), "-")
 		}
@@ -105,7 +105,7 @@ func interfaceField(name string, version int, i *Interface) string {
 }
 
 // timeOrStatusField returns a record's time or status field, or "" for other fields.
-func windowField(name string, s recordTotals, status string) string {
+func timeOrStatusField(name string, s recordTotals, status string) string {
 	switch name {
 	case "start":
 		return strconv.FormatInt(s.Start.Unix(), 10)

@@ -227,7 +227,7 @@ func (r *Recorder) Flush(now time.Time, all bool) []File {
 
 // file returns the window's lines, together with what is needed to write them to the interface's file.
 func (w *window) file(log *Log, nic *Interface, now time.Time) File {
-	names := fields(log.Format)
+	names := fieldNames(log.Format)
 	f := File{Log: log.ID, Folder: log.Folder, Token: log.Token, Interface: nic.ID, Lines: w.lines(names, nic, now)}
 	if log.Header {
 		f.Header = strings.Join(names, " ")

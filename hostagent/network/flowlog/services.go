@@ -9,7 +9,7 @@ import (
 // This file recognizes the traffic that EC2 leaves out of flow logs.
 
 // The ports of DHCP's server and client.
-const dhcpServer, dhcpClient = 67, 68
+const dhcpServerPort, dhcpClientPort = 67, 68
 
 // isForServices reports whether a flow is DHCP traffic, or goes to or from the metadata, DNS or time service.
 func (k recordKey) isForServices() bool {
@@ -18,7 +18,7 @@ func (k recordKey) isForServices() bool {
 	}
 
 	low, high := min(k.Src.Port(), k.Dst.Port()), max(k.Src.Port(), k.Dst.Port())
-	isDHCP := k.Protocol == plan.ProtocolUDP && low == dhcpServer && high == dhcpClient
+	isDHCP := k.Protocol == plan.ProtocolUDP && low == dhcpServerPort && high == dhcpClientPort
 
 	return isDHCP || isService(k.Src.Addr()) || isService(k.Dst.Addr())
 }

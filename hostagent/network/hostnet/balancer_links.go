@@ -29,7 +29,7 @@ func (r *parser) addServiceLink(v *plan.VPC, node *agentpb.NATGateway) {
 // "client-address", so no load balancer sends it packets with a client's source address.
 func (p *planner) omitForwarders(vpcs []plan.VPC) {
 	for i := range vpcs {
-		if len(vpcs[i].Forwarders) > 0 && p.supportsForwarders != nil && !p.supportsForwarders() {
+		if len(vpcs[i].Forwarders) > 0 && p.canPreserveClientIP != nil && !p.canPreserveClientIP() {
 			vpcs[i].Forwarders = nil
 		}
 	}

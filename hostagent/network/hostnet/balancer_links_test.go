@@ -12,7 +12,7 @@ import (
 func TestForwardersNeedTheKernel(t *testing.T) {
 	for _, capable := range []bool{true, false} {
 		a, p := sharePlanner(t)
-		p.supportsForwarders = func() bool { return capable }
+		p.canPreserveClientIP = func() bool { return capable }
 		items := append(fabric(), member(0, 1, 0), elsewhere(1250, 1250, 3))
 		items[0].GetVpc().Forwarders = []*agentpb.Forwarder{{Id: "eni-00000000000000abc", SubnetId: shareSubnet, PrivateIp: "10.0.9.9"}}
 		update(t, a, &agentpb.Update{Complete: true, Put: items})

@@ -27,7 +27,7 @@ func (n *Network) serveBalancer(ctx context.Context, vpc, eni string) error {
 		Wanted:         func() *agentpb.Balancer { return n.cfg.Set.Item("nat/" + eni).GetNat().GetBalancer() },
 		InNamespace:    func(fn func() error) error { return n.kernel.InServiceNamespace(eni, fn) },
 		SetKernelRules: func(s plan.BalancerRules) error { return n.kernel.SetBalancerRules(ctx, eni, s) },
-		KernelCounters: func() (plan.BalancerCounters, error) { return n.kernel.Forwarded(ctx, eni) },
+		KernelCounters: func() (plan.BalancerCounters, error) { return n.kernel.BalancerCounters(ctx, eni) },
 		Report:         func(s *agentpb.NodeStatus) { n.cfg.ReportNode(eni, s) },
 		Measured:       n.cfg.Measured,
 		WriteLog: func(folder string, lines []string) error {

@@ -89,7 +89,7 @@ type Servers interface {
 	// ConnectKeys returns the temporary SSH public keys that users sent to an instance with EC2 Instance Connect.
 	ConnectKeys(ctx context.Context, instance string) (*agentpb.ConnectKeysReply, error)
 	// CACertificates returns the CA certificates with which guests verify the API, in PEM.
-	Trust(ctx context.Context) ([]byte, error)
+	CACertificates(ctx context.Context) ([]byte, error)
 	// Visit opens a stream that relays one of a guest's connections to the API. who identifies the guest.
 	Visit(ctx context.Context, who *agentpb.Visitor) (agentpb.Control_VisitClient, error)
 }

@@ -119,7 +119,7 @@ func (n *Network) Encryption() *agentpb.EncryptionStatus {
 	// anything.
 	state, readErr := n.kernel.EncryptionState(n.cfg.encryptionInput(want))
 	out := &agentpb.EncryptionStatus{
-		Step: step, Silent: state.Silent[:min(len(state.Silent), maxSilentPeers)], Waiting: int32(len(state.Silent)), Userspace: state.Userspace,
+		Step: step, Silent: state.Unanswered[:min(len(state.Unanswered), maxSilentPeers)], Waiting: int32(len(state.Unanswered)), Userspace: state.Userspace,
 	}
 	for _, generation := range slices.Sorted(maps.Keys(state.Keys)) {
 		k := state.Keys[generation]

@@ -49,7 +49,7 @@ func (n *Network) refreshEnvironment() error {
 	if err != nil {
 		return err
 	}
-	s := environment{readAt: time.Now(), uplinks: uplinks, address: address, poolLink: n.env.poolLink, storage: n.cfg.storage()}
+	s := environment{readAt: time.Now(), uplinks: uplinks, address: address, poolLink: n.env.poolLink, storage: n.cfg.fileServerAddresses()}
 
 	if n.cfg.PoolOnLAN {
 		link, err := kernel.LinkOf(n.cfg.PublicPool)
@@ -61,8 +61,8 @@ func (n *Network) refreshEnvironment() error {
 	}
 
 	s.outside6 = n.refreshOutside6(uplinks)
-	locks, _ := kernel.LocksPorts() // after an error, locks is false, so firewall rules check the MAC addresses
-	s.noLockedPorts, s.noVNIMatch = !locks, !kernel.ReadsVNI()
+	locks, _ := kernel.CanLockPorts() // after an error, locks is false, so firewall rules check the MAC addresses
+	s.noLockedPorts, s.noVNIMatch = !locks, !kernel.CanMatchVNI()
 	s.carriedMTU = n.carriedMTU()
 	n.env = s
 	return nil
@@ -86,9 +86,9 @@ func (n *Network) carriedMTU() int {
 
 // These patterns find IP addresses in a mount's source and options.
 var (
-	ipv4 = regexp.MustCompile(`\b[0-9]{1,3}(\.[0-9]{1,3}){3}\b`)
+	ipv4Pattern = regexp.MustCompile(`\b[0-9]{1,3}(\.[0-9]{1,3}){3}\b`)
 	// A mount has an IPv6 address in brackets in its source, or as the value of an option such as addr.
-	ipv6 = regexp.MustCompile(`[\[=]([0-9a-fA-F]{0,4}(?::[0-9a-fA-F]{0,4}){2,7})`)
+	ipv6Pattern = regexp.MustCompile(`[\[=]([0-9a-fA-F]{0,4}(?::[0-9a-fA-F]{0,4}){2,7})`)
 )
 
 // storageServers returns the addresses of the file servers behind the mount that contains folder. It returns none for a
@@ -108,8 +108,8 @@ func storageServers(mounts, folder string) (out []netip.Addr) {
 		}
 	}
 
-	found := ipv4.FindAllString(on, -1)
-	for _, m := range ipv6.FindAllStringSubmatch(on, -1) {
+	found := ipv4Pattern.FindAllString(on, -1)
+	for _, m := range ipv6Pattern.FindAllStringSubmatch(on, -1) {
 		found = append(found, m[1])
 	}
 	for _, s := range found {
@@ -121,7 +121,7 @@ func storageServers(mounts, folder string) (out []netip.Addr) {
 }
 
 // fileServerAddresses returns the addresses of the file servers that hold this host's images, volumes and data.
-func (c *Config) storage() (out []netip.Addr) {
+func (c *Config) fileServerAddresses() (out []netip.Addr) {
 	mounts, err := os.ReadFile("/proc/self/mountinfo")
 	if err != nil {
 		return nil

@@ -27,7 +27,7 @@ func (g guests) BootByMAC(vpcID, mac string) *agentpb.Boot {
 }
 
 // VPC returns a VPC's settings, including the DNS names of this host's guests in it.
-func (g guests) VPC(vpcID string) *agentpb.VPC { return g.set.WithNames(vpcID) }
+func (g guests) VPC(vpcID string) *agentpb.VPC { return g.set.VPCWithNames(vpcID) }
 
 // InterfaceAt returns the ID of the interface that has an address in a VPC, or "". An IPv6 address also matches if it
 // lies in a prefix that is delegated to the interface.
@@ -48,6 +48,6 @@ func (n dnsSource) VPC(vpcID string) *agentpb.VPC { return n.set.VPC(vpcID) }
 
 // Names returns the interface DNS names that were removed from and added to a VPC after the change numbered since, and
 // the number to pass next time. If all is true, added has every name instead.
-func (n dnsSource) Names(vpcID string, since uint64) (gone, come []*agentpb.Name, now uint64, all bool) {
+func (n dnsSource) Names(vpcID string, since uint64) (removed, added []*agentpb.Name, now uint64, all bool) {
 	return n.set.Names(vpcID, since)
 }

@@ -78,19 +78,19 @@ type Network struct {
 // New prepares the network of a real host. Nothing is changed before Run or Apply.
 func New(cfg Config) (*Network, error) {
 	n := &Network{cfg: cfg, kernel: cfg.Kernel, wake: make(chan struct{}, 1), services: map[string]*service{}, owners: addressOwners{guests: guests{cfg.Set}}}
-	n.plans = planner{cfg: &n.cfg, checkIPv6: cfg.CheckIPv6, supportsForwarders: kernel.ReturnsReplies}
+	n.plans = planner{cfg: &n.cfg, checkIPv6: cfg.CheckIPv6, canPreserveClientIP: kernel.CanReturnReplies}
 	n.speaker = newSpeaker(&n.cfg)
 
 	n.missed = metrics.MissedNetworkChanges(cfg.Metrics)
 	counted := metrics.NewServices(cfg.Metrics)
 	n.api = api.New(api.Config{
-		Boot: n.owners.Boot, InNamespace: n.kernel.InNamespace, Visit: cfg.Servers.Visit, Trust: cfg.Servers.Trust, Log: cfg.Log,
+		FindBoot: n.owners.Boot, InNamespace: n.kernel.InNamespace, OpenStream: cfg.Servers.Visit, FetchCAs: cfg.Servers.CACertificates, Log: cfg.Log,
 	})
 
 	var err error
 	n.imds, err = imds.New(imds.Config{
 		Guests: &n.owners, InNamespace: n.kernel.InNamespace, Dir: filepath.Join(cfg.DataDir, "agent"), Step: cfg.Step, Answered: counted.IMDS, Log: cfg.Log,
-		Credentials: cfg.Servers.Credentials, ConnectKeys: cfg.Servers.ConnectKeys, Trust: cfg.Servers.Trust, Put: n.api.Put, CloudNow: cfg.CloudNow,
+		Credentials: cfg.Servers.Credentials, ConnectKeys: cfg.Servers.ConnectKeys, CACertificates: cfg.Servers.CACertificates, RelayPut: n.api.Put, CloudNow: cfg.CloudNow,
 	})
 	if err != nil {
 		return nil, err

@@ -18,7 +18,7 @@ import (
 // Input is networkInput for a plain map of assignments by key, on a host where no guest has stopped. It returns one
 // error for each value that cannot be parsed.
 func Input(items map[string]*agentpb.Item, prefix string, pool netip.Prefix) (plan.Host, []error) {
-	return networkInput(assigned.Of(items), prefix, pool, func(*agentpb.Boot) bool { return false })
+	return networkInput(assigned.FromItems(items), prefix, pool, func(*agentpb.Boot) bool { return false })
 }
 
 // networkInput converts the assignments (the desired state that the control plane sends) to the input of package plan.
@@ -31,7 +31,7 @@ func networkInput(set *assigned.Set, prefix string, pool netip.Prefix, bootEnded
 	in := parser{vpcs: map[string]*plan.VPC{}, lists: map[string]plan.PrefixList{}}
 	host := plan.Host{Prefix: prefix, PublicPool: pool}
 	set.Each("members/", func(item *agentpb.Item) {
-		host.ClusterAddresses = in.members(item.GetMembers())
+		host.ClusterAddresses = in.clusterAddresses(item.GetMembers())
 		host.ACLsAtSource = item.GetMembers().GetAclsAtSource()
 	})
 
@@ -48,7 +48,7 @@ func networkInput(set *assigned.Set, prefix string, pool netip.Prefix, bootEnded
 	})
 
 	// Security groups, and the prefix lists (named sets of CIDR blocks) that their rules refer to.
-	groups, members := map[string]*agentpb.Group{}, set.Members()
+	groups, members := map[string]*agentpb.Group{}, set.GroupMembers()
 	set.Each("group/", func(item *agentpb.Item) {
 		g := withMembers(item.GetGroup(), members[item.GetGroup().GetId()])
 		groups[g.GetId()] = g
@@ -325,7 +325,7 @@ func onAnotherHost(a *assigned.Set, b *agentpb.Boot, eni string, bootEnded func(
 }
 
 // clusterAddresses returns the IP addresses of the cluster's hosts and control plane servers.
-func (r *parser) members(m *agentpb.Members) (out []netip.Addr) {
+func (r *parser) clusterAddresses(m *agentpb.Members) (out []netip.Addr) {
 	for _, a := range m.GetAddresses() {
 		out = append(out, r.addr("members", a))
 	}

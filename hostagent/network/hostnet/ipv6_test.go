@@ -68,7 +68,7 @@ func TestDualStackMemberIsPlannedAlone(t *testing.T) {
 	before, _ := a.Cost()
 	update(t, a, &agentpb.Update{Put: withIPv6([]*agentpb.Item{member(1250, 1250, 0), elsewhere(1250, 1250, 3)}, own)})
 	s, err := p.next(a.NextView(false), environment{})
-	if err != nil || s.full != nil || !plan.SameShape(s.before.desired, s.after.desired) {
+	if err != nil || s.full != nil || !plan.CanApplyDelta(s.before.desired, s.after.desired) {
 		t.Fatalf("the whole VPC was planned again, %v", err)
 	}
 	if after, _ := a.Cost(); after-before > 20 {

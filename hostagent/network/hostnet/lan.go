@@ -73,7 +73,7 @@ func (n *Network) announceOnLAN(eni string) {
 func (n *Network) describeLAN(i *agentpb.Interface) string {
 	connection := "not applied"
 	if p, planned := n.kernel.LANPort(i.Id); planned {
-		connection = p.Connection()
+		connection = p.DescribeConnection()
 	}
 	return fmt.Sprintf("%s gets its address from the LAN %s (%s)", i.Id, i.Lan.Name, connection)
 }
@@ -95,7 +95,7 @@ func (n *Network) LANs() (out []*agentpb.LANStatus) {
 		} else if err := kernel.CheckLAN(lan, links); err != nil {
 			status.Problem = err.Error()
 		} else if (plan.Encryption{Accept: assignedEncryption(n.cfg.Set).GetAccept()}).Admission() != plan.AdmitEncrypted {
-			status.Warning = lan.Exposure(links, n.cfg.Underlay)
+			status.Warning = lan.UnderlayWarning(links, n.cfg.Underlay)
 		}
 		out = append(out, status)
 	})

@@ -124,7 +124,7 @@ func TestOneMemberReadsNoWholeVPC(t *testing.T) {
 			before, _ := a.Cost()
 			update(t, a, c.u)
 			s, err := p.next(a.NextView(false), environment{})
-			if err != nil || s.full != nil || !plan.SameShape(s.before.desired, s.after.desired) {
+			if err != nil || s.full != nil || !plan.CanApplyDelta(s.before.desired, s.after.desired) {
 				t.Fatalf("%s: the whole VPC of %d was planned again, %v", c.what, n, err)
 			}
 			after, _ := a.Cost()
@@ -199,7 +199,7 @@ func TestDifferencesAddUp(t *testing.T) {
 			s, err := p.next(a.NextView(true), environment{})
 			require.NoError(rt, err)
 			steps++
-			if s.after == nil || !plan.SameShape(s.before.desired, s.after.desired) {
+			if s.after == nil || !plan.CanApplyDelta(s.before.desired, s.after.desired) {
 				have = s.full.desired
 				continue
 			}

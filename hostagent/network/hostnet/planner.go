@@ -18,7 +18,7 @@ type planner struct {
 	checkIPv6 func() error
 	// canPreserveClientIP reports whether the kernel supports load balancers that pass on a client's source address.
 	// The target's replies must then be redirected to the load balancer. It is nil on a simulated host.
-	supportsForwarders func() bool
+	canPreserveClientIP func() bool
 }
 
 // localState holds the inputs of a plan other than the assignments.

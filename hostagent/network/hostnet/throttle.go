@@ -13,8 +13,8 @@ import (
 // tableWatch decides when to read the entries of the kernel's connection tracking table, which all guests share.
 // Reading the table's size is cheap, but reading the entries of a full table takes most of a second.
 type tableWatch struct {
-	count int       // the number of entries when they were last read
-	read  time.Time // when the entries were last read
+	count  int       // the number of entries when they were last read
+	readAt time.Time // when the entries were last read
 }
 
 // tableRereadInterval is how often the entries are read while the table is at least half full but does not grow.
@@ -27,12 +27,12 @@ func crowded(count, capacity int) bool { return capacity > 0 && count >= capacit
 // due reports whether the entries must be read again, because the table has grown by a sixteenth of its capacity or
 // tableRereadInterval has passed.
 func (w tableWatch) due(count, capacity int, now time.Time) bool {
-	return count-w.count >= capacity/16 || now.Sub(w.read) >= tableRereadInterval
+	return count-w.count >= capacity/16 || now.Sub(w.readAt) >= tableRereadInterval
 }
 
 // tableCheckDelay returns the time until the table's size is checked again. It is short, and shorter once the table
 // starts to fill, because guests can open 100,000 connections in a second.
-func tablePause(count, capacity int) time.Duration {
+func tableCheckDelay(count, capacity int) time.Duration {
 	if count <= capacity/8 {
 		return time.Second
 	}
@@ -53,15 +53,15 @@ func (n *Network) limitConnections(ctx context.Context) {
 			watch = tableWatch{}
 			n.throttle(ctx, nil)
 		case watch.due(count, capacity, now):
-			watch = tableWatch{count: count, read: now}
-			if addresses, err := n.kernel.Throttled(capacity); err != nil {
+			watch = tableWatch{count: count, readAt: now}
+			if addresses, err := n.kernel.ThrottledAddresses(capacity); err != nil {
 				n.cfg.Log.Warn("cannot find out who fills the table of tracked connections", "err", err)
 			} else {
 				n.throttle(ctx, addresses)
 			}
 		}
 
-		if !backoff.Sleep(ctx, tablePause(count, capacity)) {
+		if !backoff.Sleep(ctx, tableCheckDelay(count, capacity)) {
 			return
 		}
 	}

@@ -14,7 +14,7 @@ import (
 func TestCrowdedTableIsReadWhenItGrowsOrAges(t *testing.T) {
 	const capacity = 1600
 	now := time.Now()
-	watch := tableWatch{count: 800, read: now}
+	watch := tableWatch{count: 800, readAt: now}
 
 	if crowded(799, capacity) || !crowded(800, capacity) {
 		t.Error("the table is crowded from half of its capacity")
@@ -37,7 +37,7 @@ func TestThrottlingChangesThePlan(t *testing.T) {
 	s, err := p.next(a.NextView(true), environment{throttled: []netip.Prefix{netip.MustParsePrefix("100.127.0.5/32")}})
 	require.NoError(t, err)
 
-	if plan.SameShape(s.before.desired, s.after.desired) {
+	if plan.CanApplyDelta(s.before.desired, s.after.desired) {
 		t.Error("the change would be applied without the host's rules")
 	}
 	if text := s.full.desired.String(); !strings.Contains(text, "-s 100.127.0.5/32 -m conntrack --ctstate NEW -j DROP") {

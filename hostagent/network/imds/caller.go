@@ -133,7 +133,7 @@ func (l *limitListener) Accept() (net.Conn, error) {
 		}
 		tc := nc.(*net.TCPConn)
 		ip := tc.RemoteAddr().(*net.TCPAddr).AddrPort().Addr().Unmap()
-		if leave, ok := l.vpc.acquire(ip); ok {
+		if leave, ok := l.vpc.acquireConn(ip); ok {
 			return &conn{TCPConn: tc, ip: ip, release: sync.OnceFunc(leave)}, nil
 		}
 		_ = tc.Close()
@@ -142,7 +142,7 @@ func (l *limitListener) Accept() (net.Conn, error) {
 
 // acquireConn counts a new connection from an address against maxConns, and returns the function to call when the
 // connection closes. It returns false if the connection must be refused.
-func (v *vpcServer) acquire(ip netip.Addr) (leave func(), ok bool) {
+func (v *vpcServer) acquireConn(ip netip.Addr) (leave func(), ok bool) {
 	if !allowsAddress(v.cfg.Guests.Boot(v.id, ip), ip) {
 		return nil, false
 	}

@@ -31,11 +31,11 @@ func (c *conn) limitHops(ttl int) error {
 		return err
 	}
 	level, name := hopOption(c.ip)
-	return control(rc, func(fd int) error { return unix.SetsockoptInt(fd, level, name, ttl) })
+	return withDescriptor(rc, func(fd int) error { return unix.SetsockoptInt(fd, level, name, ttl) })
 }
 
 // withDescriptor runs fn on a socket's file descriptor.
-func control(rc syscall.RawConn, fn func(fd int) error) error {
+func withDescriptor(rc syscall.RawConn, fn func(fd int) error) error {
 	var inner error
 	if err := rc.Control(func(fd uintptr) { inner = fn(int(fd)) }); err != nil {
 		return err

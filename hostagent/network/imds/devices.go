@@ -58,12 +58,12 @@ func (t *tree) addBlockDevices(m *agentpb.Metadata) {
 type namedDisk struct{ serial, name string }
 
 // safeDeviceName matches the names that are safe to hand to udev, which creates the links in a guest's /dev.
-var linkName = lazy.Regexp(`^[a-z][a-z0-9]*$`)
+var safeDeviceName = lazy.Regexp(`^[a-z][a-z0-9]*$`)
 
 // namedDisks returns a guest's disks that have a device name, starting with the root disk.
 func namedDisks(b *agentpb.Boot) (out []namedDisk) {
 	add := func(id, device string) {
-		if name := strings.TrimPrefix(device, "/dev/"); id != "" && linkName.MatchString(name) {
+		if name := strings.TrimPrefix(device, "/dev/"); id != "" && safeDeviceName.MatchString(name) {
 			out = append(out, namedDisk{serial: strings.ReplaceAll(id, "-", ""), name: name})
 		}
 	}

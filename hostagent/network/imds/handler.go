@@ -21,11 +21,11 @@ const (
 
 // Header values that all responses share, to avoid allocations.
 var (
-	serverName = []string{"EC2ws"}                    // Server, as on EC2
-	plainText  = []string{"text/plain"}               // Content-Type
-	octets     = []string{"application/octet-stream"} // Content-Type
-	html       = []string{"text/html"}                // Content-Type
-	noRanges   = []string{"none"}                     // Accept-Ranges
+	serverName  = []string{"EC2ws"}                    // Server, as on EC2
+	plainText   = []string{"text/plain"}               // Content-Type
+	octetStream = []string{"application/octet-stream"} // Content-Type
+	html        = []string{"text/html"}                // Content-Type
+	noRanges    = []string{"none"}                     // Accept-Ranges
 )
 
 // ServeHTTP answers one request of a guest.
@@ -61,14 +61,14 @@ func (v *vpcServer) serve(w http.ResponseWriter, r *http.Request) {
 		fail(w, http.StatusServiceUnavailable)
 	case r.URL.Path == guestexec.StreamPath:
 		v.acceptStream(w, r, t.boot.GetInstanceId())
-	case r.Method == http.MethodPut && strings.HasPrefix(r.URL.Path, stacksignal.Path) && v.cfg.Put != nil:
+	case r.Method == http.MethodPut && strings.HasPrefix(r.URL.Path, stacksignal.Path) && v.cfg.RelayPut != nil:
 		v.relaySignal(w, r, t.boot.GetInstanceId())
 	// The instance's options forbid access. acquireConn has checked the IPv6 option, but it can change while a
 	// connection is open.
 	case t.boot.GetMetadata().GetHttpEndpoint() == "disabled", !allowsAddress(t.boot, callerIP(r)):
 		fail(w, http.StatusForbidden)
 	case r.Method == http.MethodPut:
-		v.put(w, r, c, t.boot)
+		v.issueToken(w, r, c, t.boot)
 	case r.Method != http.MethodGet && r.Method != http.MethodHead:
 		notAllowed(w, "GET, HEAD")
 	default:
@@ -79,7 +79,7 @@ func (v *vpcServer) serve(w http.ResponseWriter, r *http.Request) {
 // issueToken answers a PUT request with a session token. It first sets the response's IP TTL to the instance's hop
 // limit, so that the token cannot be routed further, such as into a container in the guest. If that fails, it issues no
 // token.
-func (v *vpcServer) put(w http.ResponseWriter, r *http.Request, c *caller, boot *agentpb.Boot) {
+func (v *vpcServer) issueToken(w http.ResponseWriter, r *http.Request, c *caller, boot *agentpb.Boot) {
 	if hl, ok := r.Context().Value(connKey{}).(hopLimiter); ok {
 		if err := hl.limitHops(hopLimit(boot)); err != nil {
 			v.cfg.Log.Error("cannot set the hop limit of a metadata token response", "instance_id", boot.GetInstanceId(), "err", err)
@@ -140,7 +140,7 @@ func (v *vpcServer) get(w http.ResponseWriter, r *http.Request, c *caller, t *tr
 		return
 	}
 
-	if path == caCertPath && v.cfg.Trust != nil {
+	if path == caCertPath && v.cfg.CACertificates != nil {
 		v.getCACert(w, r, t.boot.GetInstanceId())
 		return
 	}

@@ -25,7 +25,7 @@ type hostKeys struct {
 }
 
 // safeRegionName matches the region names that are safe to use in a file name.
-var regionName = lazy.Regexp(`^[a-z0-9-]{1,64}$`)
+var safeRegionName = lazy.Regexp(`^[a-z0-9-]{1,64}$`)
 
 func (h *hostKeys) sign(d identitydoc.Document) (*agentpb.Identity, error) {
 	key, certificate, err := h.load(d.Region)
@@ -43,7 +43,7 @@ func (h *hostKeys) sign(d identitydoc.Document) (*agentpb.Identity, error) {
 
 // load returns a region's key and certificate in DER, and creates them on first use.
 func (h *hostKeys) load(region string) (key, certificate []byte, err error) {
-	if !regionName.MatchString(region) {
+	if !safeRegionName.MatchString(region) {
 		return nil, nil, fmt.Errorf("region %q is not a valid name for an identity key", region)
 	}
 	h.mu.Lock()
@@ -75,5 +75,5 @@ func (h *hostKeys) create(path, region string) ([]byte, error) {
 
 	data := pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: key})
 	data = append(data, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: certificate})...)
-	return data, writeFile(path, data)
+	return data, writeSecret(path, data)
 }

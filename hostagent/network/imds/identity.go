@@ -62,7 +62,7 @@ func (t *tree) addIdentity(own *hostKeys) {
 	serve := func(name string, part func(*agentpb.Identity) []byte) {
 		t.lazy[at+name] = func() ([]byte, error) {
 			identity, err := signed()
-			return wrap64(part(identity)), err
+			return base64Lines(part(identity)), err
 		}
 	}
 	serve("signature", (*agentpb.Identity).GetSignature)
@@ -92,7 +92,7 @@ func (v *vpcServer) readSigned(ctx context.Context, from netip.Addr, t *tree, pa
 }
 
 // base64Lines encodes b as base64 in lines of 64 characters, as in PEM.
-func wrap64(b []byte) []byte {
+func base64Lines(b []byte) []byte {
 	s := base64.StdEncoding.EncodeToString(b)
 	var out bytes.Buffer
 	for len(s) > 64 {

@@ -65,7 +65,7 @@ func TestARequestWaitsForTheSignature(t *testing.T) {
 		}
 
 		time.AfterFunc(time.Second, func() { g.set(testVPC, withIdentity(identity)) })
-		if code, body := ask(s, addrA, "GET", path); body != string(wrap64(identity.Signature)) {
+		if code, body := ask(s, addrA, "GET", path); body != string(base64Lines(identity.Signature)) {
 			t.Errorf("a document that is signed a second later: %d %s", code, body)
 		}
 	})

@@ -56,7 +56,7 @@ func TestIPv6AddressesShareTheLimitOfTheirInterface(t *testing.T) {
 		a := netip.MustParseAddr(text)
 		g.boots[testVPC][a] = b
 		for range maxConns / 2 {
-			if _, ok := s.vpc(testVPC).acquire(a); ok {
+			if _, ok := s.vpc(testVPC).acquireConn(a); ok {
 				open++
 			}
 		}

@@ -92,7 +92,7 @@ func (g *listenerGroup) ensureListener(ttl int) error {
 
 	level, name := hopOption(g.address.Addr())
 	lc := net.ListenConfig{Control: func(_, _ string, rc syscall.RawConn) error {
-		return control(rc, func(fd int) error {
+		return withDescriptor(rc, func(fd int) error {
 			return cmp.Or(
 				unix.SetsockoptInt(fd, unix.SOL_SOCKET, unix.SO_REUSEADDR, 1),
 				unix.SetsockoptInt(fd, unix.SOL_SOCKET, unix.SO_REUSEPORT, 1),
@@ -124,7 +124,7 @@ func (g *listenerGroup) attachProgram(limits map[netip.Addr]int) error {
 		return err
 	}
 	prog := g.program(limits)
-	return control(rc, func(fd int) error {
+	return withDescriptor(rc, func(fd int) error {
 		return unix.SetsockoptSockFprog(fd, unix.SOL_SOCKET, unix.SO_ATTACH_REUSEPORT_CBPF,
 			&unix.SockFprog{Len: uint16(len(prog)), Filter: &prog[0]})
 	})

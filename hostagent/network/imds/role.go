@@ -101,19 +101,19 @@ func roleDocument(c *agentpb.RoleCredentials, now time.Time) []byte {
 	type refused struct{ Code, Message, LastUpdated string }
 	type granted struct{ Code, LastUpdated, Type, AccessKeyId, SecretAccessKey, Token, Expiration string } //nolint:revive // EC2's spelling
 	if c.GetAccessKey() == "" {
-		return indented(refused{"AssumeRoleUnauthorizedAccess", "EC2 cannot assume the role " + c.GetRole() +
+		return indentedJSON(refused{"AssumeRoleUnauthorizedAccess", "EC2 cannot assume the role " + c.GetRole() +
 			": its trust policy does not allow sts:AssumeRole for the service ec2.amazonaws.com.", timestamp(now.Unix())})
 	}
-	return indented(granted{"Success", timestamp(c.GetIssuedUnix()), "AWS-HMAC", c.GetAccessKey(), c.GetSecret(), c.GetToken(), timestamp(c.GetEndsUnix())})
+	return indentedJSON(granted{"Success", timestamp(c.GetIssuedUnix()), "AWS-HMAC", c.GetAccessKey(), c.GetSecret(), c.GetToken(), timestamp(c.GetEndsUnix())})
 }
 
 // profileDocument returns the body of iam/info, which identifies the instance profile that attaches a role to the
 // guest.
 func profileDocument(p *agentpb.InstanceProfile) []byte {
-	return indented(struct{ Code, LastUpdated, InstanceProfileArn, InstanceProfileId string }{"Success", timestamp(p.GetSinceUnix()), p.GetArn(), p.GetId()}) //nolint:revive // EC2's spelling
+	return indentedJSON(struct{ Code, LastUpdated, InstanceProfileArn, InstanceProfileId string }{"Success", timestamp(p.GetSinceUnix()), p.GetArn(), p.GetId()}) //nolint:revive // EC2's spelling
 }
 
-func indented(v any) []byte {
+func indentedJSON(v any) []byte {
 	b, _ := json.MarshalIndent(v, "", "  ") // a struct of strings cannot fail
 	return b
 }

@@ -56,9 +56,9 @@ type Config struct {
 	ConnectKeys func(ctx context.Context, instanceID string) (*agentpb.ConnectKeysReply, error)
 	// RelayPut forwards a guest's PUT request to the cloud's API, and returns the response. A guest sends such a
 	// request to tell a waiting CloudFormation stack that it is ready. It may be nil.
-	Put func(ctx context.Context, vpcID string, from netip.Addr, path string, body []byte) (status int, response []byte, err error)
+	RelayPut func(ctx context.Context, vpcID string, from netip.Addr, path string, body []byte) (status int, response []byte, err error)
 	// CACertificates returns the certificates, in PEM, with which guests verify the cloud's API. It may be nil.
-	Trust func(ctx context.Context) ([]byte, error)
+	CACertificates func(ctx context.Context) ([]byte, error)
 	// Rate is the limit of requests per second for each interface, and also the burst size. 0 selects EC2's limit of
 	// 1024, and a negative value means no limit.
 	Rate int

@@ -27,7 +27,7 @@ func (v *vpcServer) relaySignal(w http.ResponseWriter, r *http.Request, instance
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), signalTimeout)
 	defer cancel()
 	_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(signalTimeout + time.Second))
-	status, response, err := v.cfg.Put(ctx, v.id, callerIP(r), r.URL.Path, body)
+	status, response, err := v.cfg.RelayPut(ctx, v.id, callerIP(r), r.URL.Path, body)
 	if err != nil {
 		v.cfg.Log.Warn("cannot relay a signal to a wait condition handle", "instance_id", instance, "err", err)
 		fail(w, http.StatusServiceUnavailable)

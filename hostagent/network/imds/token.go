@@ -43,7 +43,7 @@ func openTokens(dir string, now func() time.Time) (*tokenIssuer, error) {
 	if errors.Is(err, fs.ErrNotExist) {
 		key = make([]byte, sha256.Size)
 		_, _ = rand.Read(key) // never fails
-		err = writeFile(path, key)
+		err = writeSecret(path, key)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("metadata token key: %w", err)
@@ -109,7 +109,7 @@ func tokenMAC(key, head []byte, instanceID string) []byte {
 
 // writeSecret writes a file that only its owner can read. It does so atomically, so that a crash never leaves a partial
 // file.
-func writeFile(path string, data []byte) error {
+func writeSecret(path string, data []byte) error {
 	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
 		return err
 	}

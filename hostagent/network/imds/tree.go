@@ -71,7 +71,7 @@ func (t *tree) read(path string) (body []byte, kind []string, err error) {
 	}
 	if rest == "user-data" {
 		if u := t.boot.GetMetadata().GetUserData(); len(u) > 0 {
-			return u, octets, nil
+			return u, octetStream, nil
 		}
 		return nil, nil, nil
 	}

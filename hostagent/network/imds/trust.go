@@ -13,7 +13,7 @@ const caCertPath = "mica/ca.pem"
 func (v *vpcServer) getCACert(w http.ResponseWriter, r *http.Request, instance string) {
 	ctx, cancel := context.WithTimeout(r.Context(), controlPlaneTimeout)
 	defer cancel()
-	pem, err := v.cfg.Trust(ctx)
+	pem, err := v.cfg.CACertificates(ctx)
 	if err != nil {
 		v.cfg.Log.Warn("cannot serve the CA certificate to a guest", "instance_id", instance, "err", err)
 		fail(w, http.StatusServiceUnavailable)

@@ -26,7 +26,7 @@ type Send func(ctx context.Context, to Destination, began int64, lines []byte) e
 func (s *Spool) Run(ctx context.Context, send Send) {
 	for ctx.Err() == nil {
 		backoff.Sleep(ctx, pollInterval)
-		for due := s.due(); len(due) > 0 && ctx.Err() == nil; due = s.due() {
+		for due := s.dueBatches(); len(due) > 0 && ctx.Err() == nil; due = s.dueBatches() {
 			for to, b := range due {
 				s.finish(to, b, s.send(ctx, send, to, b))
 			}
@@ -36,7 +36,7 @@ func (s *Spool) Run(ctx context.Context, send Send) {
 
 // dueBatches stops adding lines to batches that have reached batchAge. It returns each destination's oldest batch,
 // unless that batch still accepts lines or is waiting for a retry.
-func (s *Spool) due() map[Destination]*batch {
+func (s *Spool) dueBatches() map[Destination]*batch {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	due := map[Destination]*batch{}
@@ -44,7 +44,7 @@ func (s *Spool) due() map[Destination]*batch {
 		if last := q.batches[len(q.batches)-1]; time.Since(time.Unix(0, last.began)).Abs() >= batchAge {
 			last.open = false
 		}
-		if !q.batches[0].open && time.Now().After(q.retry) {
+		if !q.batches[0].open && time.Now().After(q.retryAt) {
 			due[to] = q.batches[0]
 		}
 	}
@@ -77,12 +77,12 @@ func (s *Spool) finish(to Destination, b *batch, err error) {
 	switch q := s.queues[to]; {
 	case q == nil || q.batches[0] != b: // Add dropped the batch because the spool was full
 	case err == nil:
-		q.retry = time.Time{}
+		q.retryAt = time.Time{}
 		s.removeOldest(to)
 	default:
-		if q.retry.IsZero() {
+		if q.retryAt.IsZero() {
 			s.log.Warn("cannot deliver log lines to their bucket; will retry", "source", to.Source, "err", err)
 		}
-		q.retry = time.Now().Add(retryAfter)
+		q.retryAt = time.Now().Add(retryAfter)
 	}
 }

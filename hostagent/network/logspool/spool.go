@@ -45,7 +45,7 @@ type batch struct {
 type queue struct {
 	batches []*batch
 	size    int       // in bytes, including batchOverhead
-	retry   time.Time // the earliest time of the next attempt after a failure
+	retryAt time.Time // the earliest time of the next attempt after a failure
 }
 
 // Spool is a directory of batches. It is safe for concurrent use.

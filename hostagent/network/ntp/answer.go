@@ -31,7 +31,7 @@ const (
 
 // localClockID is the conventional ReferenceID of a server that uses its local clock and cannot name an upstream
 // server.
-var localClock = [4]byte{127, 127, 1, 1}
+var localClockID = [4]byte{127, 127, 1, 1}
 
 // Leap indicators, which announce a leap second.
 const (
@@ -89,7 +89,7 @@ func answer(b []byte, c Clock, received time.Time) (packet, bool) {
 
 	rep := packet{
 		Mode: c.leap<<6 | version<<3 | modeServer, Stratum: stratumLocal, Poll: req.Poll, Precision: precision,
-		RootDispersion: uint32(min(c.MaxError.Seconds(), 1<<15) * (1 << 16)), ReferenceID: localClock,
+		RootDispersion: uint32(min(c.MaxError.Seconds(), 1<<15) * (1 << 16)), ReferenceID: localClockID,
 		Reference: timestamp(received), Originate: req.Transmit, Receive: timestamp(received),
 	}
 	if !c.Synchronized {

@@ -22,8 +22,8 @@ var Address6 = netip.MustParseAddrPort("[fd00:ec2::123]:123")
 
 const (
 	// maxRate is how many requests per second each source address may send. EC2 has the same limit for each interface.
-	maxRate    = 1024
-	maxBuckets = 10000 // when this many addresses have a rate limiter, all limiters are discarded to free memory
+	maxRate     = 1024
+	maxLimiters = 10000 // when this many addresses have a rate limiter, all limiters are discarded to free memory
 )
 
 // Config is what a Server needs from the host agent that runs it.
@@ -157,7 +157,7 @@ type rateLimiters map[netip.Addr]*rate.Limiter
 func (b *rateLimiters) allow(from netip.Addr, now time.Time) bool {
 	l := (*b)[from]
 	if l == nil {
-		if *b == nil || len(*b) >= maxBuckets { // start over, because nothing removes the entries of unused addresses
+		if *b == nil || len(*b) >= maxLimiters { // start over, because nothing removes the entries of unused addresses
 			*b = rateLimiters{}
 		}
 		l = rate.NewLimiter(maxRate, maxRate)

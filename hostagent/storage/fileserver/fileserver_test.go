@@ -274,7 +274,7 @@ func TestOverwrittenBlocksAreKnown(t *testing.T) {
 	disk, err := blocks.Dial(t.Context(), views[0].Socket, views[0].Export, "")
 	require.NoError(t, err)
 	defer disk.Close()
-	units := slices.Repeat([]imagestore.Unit{imagestore.Hole}, int(disk.Size()/imagestore.DiffUnit))
+	units := slices.Repeat([]imagestore.UnitState{imagestore.Hole}, int(disk.Size()/imagestore.DiffUnit))
 	require.NoError(t, errors.Join(disk.Flush(), imagestore.AddOverwritten(t.Context(), units, scratch)))
 	if !slices.Contains(units, imagestore.Changed) {
 		t.Error("the scratch file has no overwritten block")

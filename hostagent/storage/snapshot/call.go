@@ -54,7 +54,7 @@ func (c Caller) Call(ctx context.Context, call *agentpb.RepositoryCall) (*agentp
 	case *agentpb.RepositoryCall_Mirror_:
 		err = mirror(ctx, r, call.Owner, op.Mirror)
 	default:
-		if err = r.OwnedBy(ctx, call.Owner); err == nil {
+		if err = r.CheckOwner(ctx, call.Owner); err == nil {
 			err = c.change(ctx, r, call, out)
 		}
 	}
@@ -146,7 +146,7 @@ func check(ctx context.Context, r *repository.Repository, owner string, in *agen
 		return nil
 	}
 	out.Damage = damaged.Error()
-	if in.Discard && r.OwnedBy(ctx, owner) == nil {
+	if in.Discard && r.CheckOwner(ctx, owner) == nil {
 		return r.Discard(ctx, damaged)
 	}
 	return nil
@@ -155,7 +155,7 @@ func check(ctx context.Context, r *repository.Repository, owner string, in *agen
 func mirror(ctx context.Context, from *repository.Repository, owner string, in *agentpb.RepositoryCall_Mirror) error {
 	to, err := openAt(ctx, in.Place, in.Id, false)
 	if err == nil {
-		err = to.OwnedBy(ctx, owner)
+		err = to.CheckOwner(ctx, owner)
 	}
 	if err != nil {
 		return err

@@ -153,7 +153,7 @@ func (p *Place) writable(ctx context.Context, r *repository.Repository, deleting
 	case c.Waiting && deleting:
 		return ErrNotOwner
 	}
-	return r.OwnedBy(ctx, c.Owner, c.FormerOwner, "")
+	return r.CheckOwner(ctx, c.Owner, c.FormerOwner, "")
 }
 
 // forDeleting returns the repository if this host may delete in it.

@@ -12,7 +12,7 @@ import (
 func Hold(ctx context.Context, own, other *repository.Repository, in *agentpb.HoldSnapshots) (*agentpb.HeldSnapshots, error) {
 	line, err := own.Lineage(in.Key)
 	if err == nil && len(in.Copy) > 0 && other != nil {
-		err = other.CopySome(ctx, own, in.Copy)
+		err = other.CopyMissing(ctx, own, in.Copy)
 	}
 	if err != nil {
 		return nil, err

@@ -83,7 +83,7 @@ func (m *Maker) withDiff(ctx context.Context, j *Job, parent string, disk Disk) 
 
 type diffed struct {
 	io.ReaderAt
-	units []imagestore.Unit
+	units []imagestore.UnitState
 }
 
 // Changes implements repository.Source.

@@ -183,7 +183,7 @@ func (m *Mica) livePaths(client, server, group string) {
 		{"7", "reachable", "reached: the packet was delivered and a reply was received"}, {"22", "not reachable", "dropped: "},
 	} {
 		out, err := m.tryCLI("explain", "path", client, server, "--protocol", "tcp", "--port", tt.port, "--live")
-		if err != nil || !strings.Contains(out, "tcp: "+tt.model+"\n") || !strings.Contains(out, "\n"+tt.verdict) || strings.Contains(out, "\n  out on "+plan.TapPattern(m.Prefix)) != (tt.model == "reachable") || !strings.Contains(out, "Model and kernel agree") {
+		if err != nil || !strings.Contains(out, "tcp: "+tt.model+"\n") || !strings.Contains(out, "\n"+tt.verdict) || strings.Contains(out, "\n  out on "+plan.TapNamePrefix(m.Prefix)) != (tt.model == "reachable") || !strings.Contains(out, "Model and kernel agree") {
 			m.t.Errorf("port %s, live: %v\n%s", tt.port, err, out)
 		}
 	}

@@ -16,7 +16,7 @@ import (
 var measured = sync.OnceValues(func() (accel.Result, error) {
 	// Finding that KVM is too slow takes seconds, so test processes share the result.
 	file := filepath.Join(os.TempDir(), fmt.Sprint("mica-test-accel-", os.Geteuid()))
-	return accel.Cached(context.Background(), file, "", accel.Auto)
+	return accel.MeasureCached(context.Background(), file, "", accel.Auto)
 })
 
 // Accel returns the acceleration for a test's guests: "kvm" where KVM works, otherwise "tcg". It also marks the test as

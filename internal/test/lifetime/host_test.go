@@ -199,9 +199,9 @@ func (h *host) startAgent() {
 	a, err := agent.New(agent.Config{
 		HostID: h.id, Name: h.name, Zone: cmp.Or(h.region, region) + "a", Region: cmp.Or(h.region, region), Arch: "x86_64", VCPUs: 16, MemoryMiB: 32 << 10,
 		HostRun: func() string { return run }, DataDir: h.dir(), RunDir: h.runDir(), Prefix: "l", Log: h.c.log.With("host", h.name),
-		HypervisorName: "simqemu", Hypervisor: m, Accel: "tcg", Disks: m.Disks(), Blocks: m.BlockServer(), VolumesAtOnce: true,
-		Images: images, Repository: h.repository(), Taps: h.taps, FirmwareRoot: h.c.firmware(), FileServers: m.FileServers(),
-		Peers: simnet.Peers{Network: h.c.net, Node: h.name, ID: h.id, Address: address}, Migration: address, Dial: h.dial,
+		HypervisorName: "simqemu", Hypervisor: m, Accel: "tcg", SnapshotDisks: m.Disks(), Blocks: m.BlockServer(), UseVolumesWhileLoading: true,
+		Images: images, Repository: h.repository(), SimTaps: h.taps, FirmwareRoot: h.c.firmware(), FileServers: m.FileServers(),
+		Peers: simnet.Peers{Network: h.c.net, Node: h.name, ID: h.id, Address: address}, PeerAddress: address, Dial: h.dial,
 		Guardian: h.guardianFolder(), Processes: guests{m}, DomainName: func(instance string) string { return instance },
 		Upkeep: &upkeep.Machine{RunDir: h.runDir()}, Diagnose: func(context.Context) []doctor.Check { return nil },
 		FetchImage: func(context.Context, string) (io.ReadCloser, error) {

@@ -129,7 +129,7 @@ func (s *server) start() {
 	})
 	mux := http.NewServeMux()
 	operator.Register(func(pattern string, h http.HandlerFunc) { mux.Handle(pattern, h) })
-	p.api, p.admin, p.agents = parts.Front, mux, hosts.NewServer()
+	p.api, p.admin, p.agents = parts.Front, mux, hosts.NewGRPCServer()
 
 	l, err := c.net.Listen(s.address())
 	c.must(err)

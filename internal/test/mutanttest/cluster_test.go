@@ -52,7 +52,7 @@ var clusterMutants = []mutant{
 	{"rows that were read are not looked at again", "controlplane/compute/dispatch/assignment_cache.go",
 		"r := s.readers[m]", "r := s.readers[m+1]"},
 	{"an interface that goes is not sent", "controlplane/compute/dispatch/stream.go",
-		"} else if was.visible(h.id) {\n\t\t\tdel[key]", "} else if was.visible(h.id) && false {\n\t\t\tdel[key]"},
+		"} else if was.visibleTo(h.id) {\n\t\t\tdel[key]", "} else if was.visibleTo(h.id) && false {\n\t\t\tdel[key]"},
 	{"a host forgets what it has appended", "hostagent/agent/assigned/journal.go",
 		"for len(b)-at >= recordHeaderSize {", "for len(b)-at >= recordHeaderSize && len(out) < 3 {"},
 	{"a guest that arrives does not wait for the source to let go", "hostagent/guest/boot/plan_move.go",

@@ -30,7 +30,7 @@ var failoverMutants = []mutant{
 	{"a failover skips an instance without a word", "controlplane/compute/lifecycle/failover.go",
 		"o.leaveOnHost(item, nil, why)", "_ = why"},
 	{"a failover drops saved memory without a word", "controlplane/compute/lifecycle/failover_instance.go",
-		"notes = append(notes, losesMemory)", ""},
+		"notes = append(notes, noteMemoryLost)", ""},
 	{"the cloud's time follows a wall clock that is ahead", "controlplane/state/clock/clock.go",
 		"c.now = later(c.now, stored.UTC())", "c.now = later(wall, later(c.now, stored.UTC()))"},
 	{"turning automatic failover off does not release running guests", "controlplane/compute/lifecycle/guard.go",

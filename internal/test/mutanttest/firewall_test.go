@@ -18,7 +18,7 @@ var firewallMutants = []mutant{
 	{"a guest can send from its neighbour's address", "netplane/plan/filter.go",
 		"{Name: chainGuest, Rules: guest}", "{Name: chainGuest, Rules: guest[:2]}"},
 	{"a refusal does not pass a router", "netplane/plan/tracking.go",
-		`isReset+" "+isReply+" -j "+chainResets`, `isReset+" "+isOriginal+" -j "+chainResets`},
+		`matchReset+" "+matchReply+" -j "+chainResets`, `matchReset+" "+matchOriginal+" -j "+chainResets`},
 	{"guests reach the host's other networks", "netplane/plan/root.go",
 		`fmt.Sprintf("-i %s -j DROP", ours))`, `fmt.Sprintf("-i %s -j ACCEPT", ours))`},
 }
@@ -37,13 +37,13 @@ func TestMutantsOfTheFirewall(t *testing.T) {
 // All but the last two were faults of a release.
 var routingMutants = []mutant{
 	{"a frame for a neighbour's foreign address cannot enter a tunnel", "netplane/plan/filter.go",
-		`toTunnel+" -j ACCEPT",`, `toTunnel+" -j RETURN",`},
+		`matchToTunnel+" -j ACCEPT",`, `matchToTunnel+" -j RETURN",`},
 	{"a router gets no tunnelled packets for other hosts", "netplane/plan/filter.go",
-		`fromTunnel+" -g "+chainIngress)`, `fromTunnel+" -m set ! --match-set "+n.family.set(setRemote)+" dst -g "+chainIngress)`},
+		`matchFromTunnel+" -g "+chainIngress)`, `matchFromTunnel+" -m set ! --match-set "+n.family.set(setRemote)+" dst -g "+chainIngress)`},
 	{"a packet cannot return to its first host", "netplane/plan/filter.go",
 		"if !n.vpc.hasMiddleboxes() {", "if true {"},
 	{"a segment without an entry gets no reset", "netplane/plan/tracking.go",
-		`isReset + " " + isReply + " " + hasLabel(labelSourceMidstream) + " -j ACCEPT"`, `isReset + " " + isReply + " -j DROP"`},
+		`matchReset + " " + matchReply + " " + matchLabel(labelSourceMidstream) + " -j ACCEPT"`, `matchReset + " " + matchReply + " -j DROP"`},
 	{"a segment without an entry is not taken up", "netplane/plan/namespace.go",
 		`tcp_loose", Value: "1"`, `tcp_loose", Value: "0"`},
 	{"a route back through a router hides the next hop", "netplane/plan/filter.go",
@@ -51,7 +51,7 @@ var routingMutants = []mutant{
 	{"the analysis wants the reply on the request's route", "controlplane/compute/reach/reply.go",
 		"if router == nil || router.ID == l.to.ID", "if true || router.ID == l.to.ID"},
 	{"a router lets the replies of any connection pass", "netplane/plan/router.go",
-		`isReply+" "+hasLabel(labels.sent)+" -j ACCEPT"`, `isReply+" -j ACCEPT"`},
+		`matchReply+" "+matchLabel(labels.sent)+" -j ACCEPT"`, `matchReply+" -j ACCEPT"`},
 	{"a router's connections stay behind in a migration", "netplane/plan/state.go",
 		"if i.isRouter() && owns(i.PrivateIP) {", "if false {"},
 }

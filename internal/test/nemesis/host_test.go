@@ -195,7 +195,7 @@ func (h *host) startAgent() {
 	a, err := agent.New(agent.Config{
 		HostID: h.id, Name: h.name, Zone: zone, Region: region, Arch: "x86_64", VCPUs: h.vcpus, MemoryMiB: h.memory, HostRun: func() string { return m.run },
 		DataDir: h.dir, RunDir: h.runDir(), Prefix: "n", HypervisorName: "sim", Hypervisor: m, Accel: "sim",
-		Peers: simnet.Peers{Network: h.c.net, Node: h.name, ID: h.id, Address: h.migration()}, Migration: h.migration(), Devices: h.devices, Processes: processes{m},
+		Peers: simnet.Peers{Network: h.c.net, Node: h.name, ID: h.id, Address: h.migration()}, PeerAddress: h.migration(), Devices: h.devices, Processes: processes{m},
 		Storage: h.storage, Guardian: h.guardian(), DomainName: func(instance string) string { return instance },
 		Log: h.c.log.With("host", h.name), Servers: h.servers, Dial: h.dial,
 	})

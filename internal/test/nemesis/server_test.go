@@ -139,7 +139,7 @@ func (s *server) assemble(p *process) {
 
 	ctx, cancel := context.WithCancel(context.Background())
 	p.cancel = cancel
-	p.hosts, p.agents = d, d.NewServer()
+	p.hosts, p.agents = d, d.NewGRPCServer()
 	for port, serve := range map[string]func(net.Listener) error{"agents": p.agents.Serve, "api": p.serveAPI()} {
 		l, err := s.c.net.Listen(s.name + ":" + port)
 		s.c.must(err)

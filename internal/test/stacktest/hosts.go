@@ -35,7 +35,7 @@ func (c *Cloud) addHost(tx *store.Tx, id, zone, arch string) error {
 		ID: id, Name: id, Region: c.Identity.Region, Zone: zone, Arch: arch, VCPUs: 256, MemoryMiB: 1 << 20, Disks: 26,
 		Up: true, UpChanged: tx.Now(), Repository: "repository", Transfers: true, Features: hostFeatures,
 		Firmware: []string{model.FirmwareUEFI},
-	}), lifecycle.Index(tx, c.config.EC2.Placement, id))
+	}), lifecycle.UpdateIndex(tx, c.config.EC2.Placement, id))
 }
 
 // runHosts reports for all hosts after each change of the state.

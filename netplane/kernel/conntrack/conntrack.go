@@ -85,7 +85,7 @@ func List() ([]Entry, error) {
 
 // ParseEvent parses a message from a socket that subscribes to connection tracking events. ended is true if the entry was
 // deleted. ok is false for other messages.
-func Event(kind uint16, body []byte) (e Entry, ended, ok bool) {
+func ParseEvent(kind uint16, body []byte) (e Entry, ended, ok bool) {
 	if kind>>8 != unix.NFNL_SUBSYS_CTNETLINK {
 		return e, false, false
 	}

@@ -68,7 +68,7 @@ func WatchFlows(ctx context.Context, namespace string, w FlowWatch) error {
 		}
 		rejected, err = nlmsg.NetfilterSocket(0)
 		if err == nil {
-			err = bindLog(rejected, plan.RejectGroup)
+			err = bindLog(rejected, plan.RejectLogGroup)
 		}
 		return err
 	})
@@ -129,7 +129,7 @@ func WatchFlows(ctx context.Context, namespace string, w FlowWatch) error {
 		}
 
 		nlmsg.EachMessage(p.data, func(kind uint16, body []byte) {
-			if e, over, ok := Event(kind, body); ok && over && e.counted {
+			if e, over, ok := ParseEvent(kind, body); ok && over && e.counted {
 				w.Ended(e.flow())
 			} else if kind == unix.NFNL_SUBSYS_ULOG<<8|nfulnlPacket {
 				if r, ok := parseReject(body); ok {
@@ -153,7 +153,7 @@ const (
 )
 
 // bindLog subscribes a socket to an NFLOG group, a numbered channel. The firewall rules that log to that group then
-// send the socket the first plan.RejectSize bytes of each packet that they match.
+// send the socket the first plan.RejectLogBytes bytes of each packet that they match.
 func bindLog(f *os.File, group uint16) error {
 	config := func(attr int, value []byte) []byte {
 		req := nl.NewNetlinkRequest(unix.NFNL_SUBSYS_ULOG<<8|nfulnlConfig, 0)
@@ -162,7 +162,7 @@ func bindLog(f *os.File, group uint16) error {
 		return req.Serialize()
 	}
 
-	mode := append(binary.BigEndian.AppendUint32(nil, plan.RejectSize), nfulnlCopyPacket, 0)
+	mode := append(binary.BigEndian.AppendUint32(nil, plan.RejectLogBytes), nfulnlCopyPacket, 0)
 	for _, m := range [][]byte{config(nfulaCfgCmd, []byte{nfulnlCmdBind}), config(nfulaCfgMode, mode)} {
 		if _, err := f.Write(m); err != nil {
 			return fmt.Errorf("subscribe to NFLOG group %d: %w", group, err)

@@ -33,13 +33,13 @@ type MigratedFlow struct {
 // Constants from linux/netfilter/nfnetlink_conntrack.h and nf_conntrack_common.h. Each cta constant is the type number
 // of an attribute (a field) in a netlink message about a connection.
 const (
-	ctaNATSrc, ctaNATDst             = 6, 13 // the translation of the source, and of the destination
-	ctaNATMinIP, ctaNATMaxIP         = 1, 2  // within a translation: the range of IPv4 addresses to use
-	ctaNATMinIPv6, ctaNATMaxIPv6     = 4, 5  // the same for IPv6
-	ctaNATProto                      = 3     // within a translation: holds the range of ports
-	ctaPortMin, ctaPortMax           = 1, 2  // that range's first and last port
-	ctaTCPFlagsOrig, ctaTCPFlagReply = 4, 5  // the TCP tracking flags of each direction
-	tcpLiberal                       = 0x08  // flag: do not check sequence numbers, because this host missed the handshake
+	ctaNATSrc, ctaNATDst              = 6, 13 // the translation of the source, and of the destination
+	ctaNATMinIP, ctaNATMaxIP          = 1, 2  // within a translation: the range of IPv4 addresses to use
+	ctaNATMinIPv6, ctaNATMaxIPv6      = 4, 5  // the same for IPv6
+	ctaNATProto                       = 3     // within a translation: holds the range of ports
+	ctaPortMin, ctaPortMax            = 1, 2  // that range's first and last port
+	ctaTCPFlagsOrig, ctaTCPFlagsReply = 4, 5  // the TCP tracking flags of each direction
+	tcpLiberal                        = 0x08  // flag: do not check sequence numbers, because this host missed the handshake
 )
 
 // A Filter selects connections, and returns the labels that each selected connection keeps.
@@ -122,7 +122,7 @@ func (c *MigratedFlow) merge() (done bool, err error) {
 		return s.Reversed()
 	}
 
-	if existing.State.HasEnd() {
+	if existing.State.AdmittedByEitherEnd() {
 		if state := existing.State.Union(turned(c.Labels)); state != existing.State {
 			return true, existing.SetState(state)
 		}
@@ -179,7 +179,7 @@ func (c *MigratedFlow) createRequest() *nl.NetlinkRequest {
 		tcp := info.AddRtAttr(nl.CTA_PROTOINFO_TCP|unix.NLA_F_NESTED, nil)
 		tcp.AddRtAttr(ctaTCPState, []byte{c.State})
 		tcp.AddRtAttr(ctaTCPFlagsOrig, []byte{tcpLiberal, tcpLiberal})
-		tcp.AddRtAttr(ctaTCPFlagReply, []byte{tcpLiberal, tcpLiberal})
+		tcp.AddRtAttr(ctaTCPFlagsReply, []byte{tcpLiberal, tcpLiberal})
 		req.AddData(info)
 	}
 	return req

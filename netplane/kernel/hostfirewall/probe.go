@@ -33,15 +33,15 @@ type Interface struct {
 
 // These addresses, reserved for documentation, stand for an arbitrary machine outside the host's own networks.
 var (
-	remote  = netip.MustParseAddr("203.0.113.1")
-	remote6 = netip.MustParseAddr("2001:db8:ffff::1")
+	outsideAddress4 = netip.MustParseAddr("203.0.113.1")
+	outsideAddress6 = netip.MustParseAddr("2001:db8:ffff::1")
 )
 
 // InterfaceWith returns the interface that has the given address. For 0.0.0.0 or ::, it returns the interface of the
 // IPv4 default route. The result is false if there is no such interface.
 func InterfaceWith(address netip.Addr) (Interface, bool) {
 	if address.IsUnspecified() {
-		routes, err := netlink.RouteGet(remote.AsSlice())
+		routes, err := netlink.RouteGet(outsideAddress4.AsSlice())
 		if err != nil || len(routes) == 0 {
 			return Interface{}, false
 		}
@@ -83,15 +83,15 @@ type Admission struct {
 }
 
 // maxRuleSources limits how many addresses from the rules are tested, because a block list can name many thousands.
-const maxNamed = 64
+const maxRuleSources = 64
 
 // addressPattern matches an IPv4 or IPv6 address, with an optional prefix length, in the text of a rule.
-var namedAddress = regexp.MustCompile(`\b(\d+\.\d+\.\d+\.\d+|[0-9a-f]+:[0-9a-f]*:[0-9a-f:]*)(/\d+)?`)
+var addressPattern = regexp.MustCompile(`\b(\d+\.\d+\.\d+\.\d+|[0-9a-f]+:[0-9a-f]*:[0-9a-f:]*)(/\d+)?`)
 
 // sourceNetworks returns the networks from which to send test packets: the interface's network, and then each network
 // that the rules name and that is routed through the interface. The latter are needed so that a port that is open only
 // to certain machines is not reported as closed.
-func (f Firewall) senders(at Interface) []netip.Prefix {
+func (f Firewall) sourceNetworks(at Interface) []netip.Prefix {
 	all := []netip.Prefix{at.Network()}
 	link, err := netlink.LinkByName(at.Device)
 	if err != nil {
@@ -99,7 +99,7 @@ func (f Firewall) senders(at Interface) []netip.Prefix {
 	}
 
 	for _, c := range slices.Backward(f.restoreCommands) { // search the rules before the members of ipsets
-		for _, text := range namedAddress.FindAllString(c.stdin, 1000) {
+		for _, text := range addressPattern.FindAllString(c.stdin, 1000) {
 			p, err := netip.ParsePrefix(text)
 			if err != nil {
 				p, err = netip.ParsePrefix(fmt.Sprint(text, "/", at.Address.Addr().BitLen()))
@@ -107,7 +107,7 @@ func (f Firewall) senders(at Interface) []netip.Prefix {
 			if err != nil || p.Addr().Is6() != at.Address.Addr().Is6() {
 				continue
 			}
-			if !p.Addr().IsGlobalUnicast() || slices.Contains(all, p) || len(all) > maxNamed {
+			if !p.Addr().IsGlobalUnicast() || slices.Contains(all, p) || len(all) > maxRuleSources {
 				continue
 			}
 			routes, err := netlink.RouteGet(sampleAddress(p, at).AsSlice())
@@ -125,9 +125,9 @@ func sampleAddress(p netip.Prefix, at Interface) netip.Addr {
 	first := p.Masked().Addr()
 	switch {
 	case p.Bits() == 0 && first.Is6():
-		return remote6
+		return outsideAddress6
 	case p.Bits() == 0:
-		return remote
+		return outsideAddress4
 	case isPointToPoint(p):
 		return first
 	}
@@ -139,7 +139,7 @@ func sampleAddress(p netip.Prefix, at Interface) netip.Addr {
 
 // Admits reports, for each port, which machines the firewall lets connect through the interface at.
 func (f Firewall) Admits(ctx context.Context, at Interface, ports []Port) (map[Port]Admission, error) {
-	networks := f.senders(at)
+	networks := f.sourceNetworks(at)
 	var sources []netip.Addr
 	for _, p := range networks {
 		sources = append(sources, sampleAddress(p, at))
@@ -149,10 +149,10 @@ func (f Firewall) Admits(ctx context.Context, at Interface, ports []Port) (map[P
 	var s sockets
 	defer s.close()
 	err := netns.OnThread(func() error {
-		if err := f.buildHost(ctx, everywhere(at.Address.Addr()).Addr(), ports, &s); err != nil {
+		if err := f.enterFirewallCopy(ctx, everywhere(at.Address.Addr()).Addr(), ports, &s); err != nil {
 			return err
 		}
-		if err := buildSenders(at, slices.Compact(slices.SortedFunc(slices.Values(sources), netip.Addr.Compare))); err != nil {
+		if err := enterSenderNamespace(at, slices.Compact(slices.SortedFunc(slices.Values(sources), netip.Addr.Compare))); err != nil {
 			return err
 		}
 		return s.send(at.Address.Addr(), ports, sources)
@@ -176,7 +176,7 @@ func (f Firewall) Admits(ctx context.Context, at Interface, ports []Port) (map[P
 
 // enterFirewallCopy moves the thread to a new namespace and loads a copy of the firewall there. It then listens on the
 // ports at the address local, and stores the sockets in s.
-func (f Firewall) buildHost(ctx context.Context, local netip.Addr, ports []Port, s *sockets) error {
+func (f Firewall) enterFirewallCopy(ctx context.Context, local netip.Addr, ports []Port, s *sockets) error {
 	if err := unix.Unshare(unix.CLONE_NEWNET); err != nil {
 		return fmt.Errorf("create a network namespace: %w", err)
 	}
@@ -190,7 +190,7 @@ func (f Firewall) buildHost(ctx context.Context, local netip.Addr, ports []Port,
 	for _, p := range ports {
 		fd, err := s.open(p.Protocol, local, p.Number)
 		if err == nil && p.Protocol == "tcp" {
-			err = unix.Listen(fd, 2*maxNamed)
+			err = unix.Listen(fd, 2*maxRuleSources)
 		}
 		if err != nil {
 			return fmt.Errorf("listen on %s port %d: %w", p.Protocol, p.Number, err)
@@ -203,7 +203,7 @@ func (f Firewall) buildHost(ctx context.Context, local netip.Addr, ports []Port,
 // enterSenderNamespace moves the thread from the namespace with the firewall's copy to a new namespace that has the
 // source addresses. It connects the two with a veth pair (a virtual cable), whose end at the firewall gets the name and
 // address of at.
-func buildSenders(at Interface, sources []netip.Addr) error {
+func enterSenderNamespace(at Interface, sources []netip.Addr) error {
 	inHost, err := netlink.NewHandle(unix.NETLINK_ROUTE)
 	if err != nil {
 		return fmt.Errorf("open a netlink socket: %w", err)
@@ -231,11 +231,11 @@ func buildSenders(at Interface, sources []netip.Addr) error {
 	for _, a := range sources {
 		own = append(own, netip.PrefixFrom(a, a.BitLen()))
 	}
-	return errors.Join(configure(inHost, at.Device, at.Address), configure(&netlink.Handle{}, device, own...))
+	return errors.Join(configureDevice(inHost, at.Device, at.Address), configureDevice(&netlink.Handle{}, device, own...))
 }
 
 // configureDevice gives a device the addresses, brings it up, and routes all destinations through it.
-func configure(h *netlink.Handle, device string, addresses ...netip.Prefix) error {
+func configureDevice(h *netlink.Handle, device string, addresses ...netip.Prefix) error {
 	link, err := h.LinkByName(device)
 	if err != nil {
 		return fmt.Errorf("find the link %s: %w", device, err)
@@ -331,7 +331,7 @@ const (
 
 // receive returns, for each port, the sources whose packets arrived. It stops early once packets from the address
 // decisive have reached all ports, because the other sources then do not matter.
-func (s *sockets) receive(enough netip.Addr) map[Port]map[netip.Addr]bool {
+func (s *sockets) receive(decisive netip.Addr) map[Port]map[netip.Addr]bool {
 	arrived := map[Port]map[netip.Addr]bool{}
 	for p := range s.listeners {
 		arrived[p] = map[netip.Addr]bool{}
@@ -340,10 +340,10 @@ func (s *sockets) receive(enough netip.Addr) map[Port]map[netip.Addr]bool {
 	for range pollRounds {
 		done := true
 		for p, fd := range s.listeners {
-			for source, ok := s.next(p, fd); ok; source, ok = s.next(p, fd) {
+			for source, ok := s.nextSource(p, fd); ok; source, ok = s.nextSource(p, fd) {
 				arrived[p][source] = true
 			}
-			done = done && arrived[p][enough]
+			done = done && arrived[p][decisive]
 		}
 		if done {
 			break
@@ -355,7 +355,7 @@ func (s *sockets) receive(enough netip.Addr) map[Port]map[netip.Addr]bool {
 
 // nextSource takes one waiting connection or datagram from fd, the listener of port p, and returns its source address.
 // The result is false if nothing is waiting.
-func (s *sockets) next(p Port, fd int) (netip.Addr, bool) {
+func (s *sockets) nextSource(p Port, fd int) (netip.Addr, bool) {
 	var from unix.Sockaddr
 	var err error
 	if p.Protocol == "udp" {

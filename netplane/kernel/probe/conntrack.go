@@ -74,8 +74,8 @@ type conntrackWatch struct {
 
 // watchConntrack watches the namespaces in places, and calls onEvent for each event about a connection that satisfies
 // match.
-func watchConntrack(places []watchedNamespace, match func(tuple) bool, see func(conntrackEvent)) (*conntrackWatch, error) {
-	w := &conntrackWatch{match: match, onEvent: see}
+func watchConntrack(places []watchedNamespace, match func(tuple) bool, onEvent func(conntrackEvent)) (*conntrackWatch, error) {
+	w := &conntrackWatch{match: match, onEvent: onEvent}
 	const groups = 1<<(unix.NFNLGRP_CONNTRACK_NEW-1) | 1<<(unix.NFNLGRP_CONNTRACK_UPDATE-1) | 1<<(unix.NFNLGRP_CONNTRACK_DESTROY-1)
 	for _, at := range places {
 		var f *os.File
@@ -88,7 +88,7 @@ func watchConntrack(places []watchedNamespace, match func(tuple) bool, see func(
 			return nil, fmt.Errorf("watch connections in %s: %w", at.namespace, err)
 		}
 		w.sockets = append(w.sockets, f)
-		w.readers.Go(func() { w.read(f, at) })
+		w.readers.Go(func() { w.readEvents(f, at) })
 	}
 	return w, nil
 }
@@ -104,7 +104,7 @@ func (w *conntrackWatch) close() {
 }
 
 // readEvents passes the matching events from the socket f of the namespace at to onEvent, until the watch is closed.
-func (w *conntrackWatch) read(f *os.File, at watchedNamespace) {
+func (w *conntrackWatch) readEvents(f *os.File, at watchedNamespace) {
 	buf := make([]byte, 1<<17)
 	for {
 		got, err := f.Read(buf)
@@ -126,7 +126,7 @@ func (w *conntrackWatch) read(f *os.File, at watchedNamespace) {
 // parseEvent parses a netlink message, and reports whether it is an event about the probe. A deleted entry counts as
 // answered, because only a refusal deletes an entry so soon.
 func parseEvent(kind uint16, body []byte, match func(tuple) bool) (s conntrackEvent, ok bool) {
-	e, ended, ok := conntrack.Event(kind, body)
+	e, ended, ok := conntrack.ParseEvent(kind, body)
 	if !ok || !match(tupleOf(e.Orig)) {
 		return s, false
 	}
@@ -136,9 +136,9 @@ func parseEvent(kind uint16, body []byte, match func(tuple) bool) (s conntrackEv
 // awaitOutcome reads events until the probe has passed all firewalls and got a reply, or a timeout expires, and records
 // the outcome in out. own is the ID of the sender's VPC, and places is the number of watched namespaces. If no reply
 // comes, it deletes the probe's conntrack entries.
-func awaitOutcome(ctx context.Context, sights <-chan conntrackEvent, own string, places int, out *Result) error {
+func awaitOutcome(ctx context.Context, events <-chan conntrackEvent, own string, places int, out *Result) error {
 	seen := map[string]conntrackEvent{}
-	timer := time.NewTimer(waitVerdict)
+	timer := time.NewTimer(verdictTimeout)
 	defer timer.Stop()
 	for len(seen) < places || !out.Answered {
 		select {
@@ -149,12 +149,12 @@ func awaitOutcome(ctx context.Context, sights <-chan conntrackEvent, own string,
 				return nil
 			}
 			return deleteEntries(slices.Collect(maps.Values(seen)))
-		case s := <-sights:
+		case s := <-events:
 			id := s.place.vpc
 			if _, known := seen[id]; !known {
 				seen[id] = s
 				out.Passed = append(out.Passed, id)
-				timer.Reset(waitAnswer)
+				timer.Reset(replyTimeout)
 			}
 			if id == own {
 				out.Reached, out.Answered = s.to, out.Answered || s.answered

@@ -50,7 +50,7 @@ func parseCounters(r io.Reader) (out []savedChain) {
 				continue
 			}
 			name, _, _ := strings.Cut(strings.TrimPrefix(rule, "-A "), " ")
-			if i := chainAt(out, table, name); i >= 0 {
+			if i := chainIndex(out, table, name); i >= 0 {
 				out[i].rules = append(out[i].rules, savedRule{rule, packets})
 			}
 		}
@@ -59,7 +59,7 @@ func parseCounters(r io.Reader) (out []savedChain) {
 }
 
 // chainIndex returns the position of a table's chain in list, or -1.
-func chainAt(list []savedChain, table, name string) int {
+func chainIndex(list []savedChain, table, name string) int {
 	return slices.IndexFunc(list, func(c savedChain) bool { return c.table == table && c.name == name })
 }
 
@@ -79,7 +79,7 @@ func increasedCounters(vpc string, before, after []savedChain) (out []Counter) {
 		met[c.table+c.name] = true
 
 		old := savedChain{}
-		if i := chainAt(before, c.table, c.name); i >= 0 {
+		if i := chainIndex(before, c.table, c.name); i >= 0 {
 			old = before[i]
 		}
 
@@ -88,7 +88,7 @@ func increasedCounters(vpc string, before, after []savedChain) (out []Counter) {
 				continue
 			}
 			out = append(out, Counter{vpc, c.table, r.text})
-			if i := chainAt(after, c.table, targetOf(r.text)); i >= 0 {
+			if i := chainIndex(after, c.table, targetOf(r.text)); i >= 0 {
 				walk(after[i])
 			}
 		}
@@ -99,7 +99,7 @@ func increasedCounters(vpc string, before, after []savedChain) (out []Counter) {
 	}
 
 	for _, h := range builtinChains {
-		if i := chainAt(after, h[0], h[1]); i >= 0 {
+		if i := chainIndex(after, h[0], h[1]); i >= 0 {
 			walk(after[i])
 		}
 	}

@@ -15,7 +15,7 @@ import (
 
 // frame returns the probe (the test packet) as an Ethernet frame with the given destination and source MACs.
 func (p Packet) frame(to, from net.HardwareAddr) []byte {
-	addresses, payload := slices.Concat(p.Source.AsSlice(), p.Destination.AsSlice()), p.segment()
+	addresses, payload := slices.Concat(p.Source.AsSlice(), p.Destination.AsSlice()), p.transportPacket()
 
 	// The transport checksum also covers a pseudo-header: the addresses, protocol and length. This is IPv4's layout.
 	// IPv6's pads the last two with more zeros, which do not change the sum.
@@ -48,10 +48,10 @@ func (p Packet) frame(to, from net.HardwareAddr) []byte {
 }
 
 // echoRequestTypes maps the protocol numbers of ICMP and ICMPv6 to the message type of an echo request (ping).
-var echoRequests = map[int]byte{plan.ProtocolICMP: 8, plan.ProtocolICMPv6: 128}
+var echoRequestTypes = map[int]byte{plan.ProtocolICMP: 8, plan.ProtocolICMPv6: 128}
 
 // isEcho reports whether a probe with this protocol is an echo request, which is so for ICMP and ICMPv6.
-func isEcho(protocol int) bool { return echoRequests[protocol] != 0 }
+func isEcho(protocol int) bool { return echoRequestTypes[protocol] != 0 }
 
 // protocolTo returns the protocol to use for a destination. For an echo request, that is ICMP or ICMPv6, depending on
 // the destination's IP version.
@@ -64,11 +64,11 @@ func protocolTo(destination netip.Addr, protocol int) int {
 
 // transportPacket returns the IP payload, without its checksum: a TCP SYN, an empty UDP datagram, or an ICMP echo
 // request.
-func (p Packet) segment() []byte {
+func (p Packet) transportPacket() []byte {
 	var s []byte
 	switch p.Protocol {
 	case plan.ProtocolICMP, plan.ProtocolICMPv6:
-		s = binary.BigEndian.AppendUint16([]byte{echoRequests[p.Protocol], 0, 0, 0}, uint16(p.SourcePort))
+		s = binary.BigEndian.AppendUint16([]byte{echoRequestTypes[p.Protocol], 0, 0, 0}, uint16(p.SourcePort))
 		return binary.BigEndian.AppendUint16(s, 1)
 	case plan.ProtocolUDP:
 		s = binary.BigEndian.AppendUint16(s, uint16(p.SourcePort))

@@ -33,11 +33,11 @@ type frameLayout struct {
 }
 
 // frameLayouts has the layout for each IP version.
-var layouts = [...]frameLayout{plan.IPv4: {23, 26, 30, 34, 4}, plan.IPv6: {20, 22, 38, 54, 16}}
+var frameLayouts = [...]frameLayout{plan.IPv4: {23, 26, 30, 34, 4}, plan.IPv6: {20, 22, 38, 54, 16}}
 
 // The byte offsets in a frame of the EtherType, IPv4's version and IPv4's fragment position, and the offset of the
 // flags within a TCP header.
-const atType, atVersion, atFragment, atTCPFlags = 12, 14, 20, 13
+const etherTypeOffset, versionOffset, fragmentOffset, tcpFlagsOffset = 12, 14, 20, 13
 
 // program compiles the filter to classic BPF, the bytecode with which the kernel filters a socket's packets.
 func (f linkFilter) program() ([]bpf.RawInstruction, error) {
@@ -52,7 +52,7 @@ func (f linkFilter) program() ([]bpf.RawInstruction, error) {
 	}
 
 	const all = 0xffffffff
-	at := layouts[f.family]
+	at := frameLayouts[f.family]
 	// needAddress compares only the last four bytes. sightingOf compares the whole addresses later.
 	needAddress := func(offset uint32, list []netip.Addr) {
 		var values []uint32
@@ -64,11 +64,11 @@ func (f linkFilter) program() ([]bpf.RawInstruction, error) {
 	}
 
 	if f.family == plan.IPv6 {
-		need(atType, 2, all, unix.ETH_P_IPV6)
+		need(etherTypeOffset, 2, all, unix.ETH_P_IPV6)
 	} else {
-		need(atType, 2, all, unix.ETH_P_IP)
-		need(atVersion, 1, all, 0x45)  // IPv4 without options
-		need(atFragment, 2, 0x1fff, 0) // unfragmented or the first fragment; the others have no transport header
+		need(etherTypeOffset, 2, all, unix.ETH_P_IP)
+		need(versionOffset, 1, all, 0x45)  // IPv4 without options
+		need(fragmentOffset, 2, 0x1fff, 0) // unfragmented or the first fragment; the others have no transport header
 	}
 
 	need(at.protocol, 1, all, uint32(f.protocol))
@@ -79,10 +79,10 @@ func (f linkFilter) program() ([]bpf.RawInstruction, error) {
 
 	switch {
 	case isEcho(f.protocol):
-		need(at.transport, 1, all, uint32(echoRequests[f.protocol]))
+		need(at.transport, 1, all, uint32(echoRequestTypes[f.protocol]))
 	case f.protocol == plan.ProtocolTCP:
 		need(at.transport+2, 2, all, uint32(f.port))
-		need(at.transport+atTCPFlags, 1, 0x12, 2) // SYN without ACK
+		need(at.transport+tcpFlagsOffset, 1, 0x12, 2) // SYN without ACK
 	default:
 		need(at.transport+2, 2, all, uint32(f.port))
 	}
@@ -92,7 +92,7 @@ func (f linkFilter) program() ([]bpf.RawInstruction, error) {
 
 // sightingOf parses a frame that the BPF program accepted. ok is false if the frame is not the probe after all.
 func (f linkFilter) sightingOf(frame []byte) (s Sighting, ok bool) {
-	at := layouts[f.family]
+	at := frameLayouts[f.family]
 	if len(frame) < int(at.transport)+8 {
 		return s, false
 	}
@@ -117,7 +117,7 @@ type linkWatch struct {
 }
 
 // watchLinks calls onSighting, from another goroutine, for each packet in a namespace that matches filter.
-func watchLinks(namespace string, filter linkFilter, see func(Sighting)) (*linkWatch, error) {
+func watchLinks(namespace string, filter linkFilter, onSighting func(Sighting)) (*linkWatch, error) {
 	program, err := filter.program()
 	if err != nil {
 		return nil, err
@@ -162,7 +162,7 @@ func watchLinks(namespace string, filter linkFilter, see func(Sighting)) (*linkW
 			}
 			if s, ok := filter.sightingOf(buf[:got]); ok {
 				s.Link, s.Out = link, at.Pkttype == unix.PACKET_OUTGOING
-				see(s)
+				onSighting(s)
 			}
 		}
 	})

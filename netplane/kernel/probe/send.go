@@ -40,7 +40,7 @@ type Result struct { // why the probe could not be sent; if set, the other field
 	Passed     []string       // the IDs of the VPCs whose firewalls let the probe pass
 	Reached    netip.AddrPort // the destination after NAT in the sender's VPC
 	Answered   bool           // a reply or a refusal came back
-	Moved      []Counter      // the firewall counters that increased, in the order in which a packet passes their rules
+	Increased  []Counter      // the firewall counters that increased, in the order in which a packet passes their rules
 }
 
 // Counter identifies an iptables rule, or a chain's default verdict, whose packet counter increased during the probe.
@@ -56,9 +56,9 @@ const (
 
 // How long Send waits at each stage.
 const (
-	waitUp      = 5 * time.Second // for the veth pair to come up
-	waitVerdict = time.Second     // for the firewall to pass the probe
-	waitAnswer  = time.Second     // for a reply, after the firewall has passed the probe
+	linkUpTimeout  = 5 * time.Second // for the veth pair to come up
+	verdictTimeout = time.Second     // for the firewall to pass the probe
+	replyTimeout   = time.Second     // for a reply, after the firewall has passed the probe
 )
 
 // maxPortAttempts is how many source ports are tried to find an unused port.
@@ -67,7 +67,7 @@ const maxPortAttempts = 256
 // bridgeEndFlags are the bridge's settings for bridgeEnd. Unlike a guest's own device (its tap), bridgeEnd may send
 // from any MAC, and so from the guest's. The bridge does not learn MACs from it, so frames for the guest still go to
 // the tap.
-var portFlags = []nlmsg.PortFlag{
+var bridgeEndFlags = []nlmsg.PortFlag{
 	{Attr: nl.IFLA_BRPORT_LOCKED, On: 0},
 	{Attr: nl.IFLA_BRPORT_LEARNING, On: 0},
 	{Attr: nl.IFLA_BRPORT_UNICAST_FLOOD, On: 0},
@@ -81,7 +81,7 @@ var ErrNoInterface = errors.New("the interface is not in any applied network pla
 
 // StepRunner is a function that calls change, which makes one change to the kernel. Send makes its changes through a
 // StepRunner, so that its caller can log the description what.
-type Do func(what string, change func() error) error
+type StepRunner func(what string, change func() error) error
 
 // Send sends one packet as the interface's guest would, and reports what the firewall did with it. The packet enters
 // the guest's bridge through a temporary device, so checks that apply only to the guest's own device, such as that of
@@ -89,12 +89,12 @@ type Do func(what string, change func() error) error
 //
 // n is the plan (the applied configuration) of the interface's VPC, and others are the plans of the VPCs in p.Others
 // that exist on this host. These plans must not change during the call.
-func Send(ctx context.Context, p Packet, n plan.Namespace, others []plan.Namespace, do Do) (out Result, err error) {
+func Send(ctx context.Context, p Packet, n plan.Namespace, others []plan.Namespace, do StepRunner) (out Result, err error) {
 	from, ok := interfaceOf(n, p.ENI)
 	if !ok {
 		return out, fmt.Errorf("probe from %s: %w", p.ENI, ErrNoInterface)
 	}
-	if !from.Has(p.Source) {
+	if !from.HasAddress(p.Source) {
 		return out, fmt.Errorf("probe from %s: the interface does not have the address %s", p.ENI, p.Source)
 	}
 	family := plan.FamilyOf(p.Source)
@@ -114,13 +114,13 @@ func Send(ctx context.Context, p Packet, n plan.Namespace, others []plan.Namespa
 	if err != nil {
 		return out, err
 	}
-	if err := netns.In(n.Name, func() error { return send(ctx, p, n, from, to, watched, do, &out) }); err != nil {
+	if err := netns.In(n.Name, func() error { return injectAndWait(ctx, p, n, from, to, watched, do, &out) }); err != nil {
 		return out, fmt.Errorf("probe from %s: %w", p.ENI, err)
 	}
 
 	after, err := readCounters(ctx, family, watched)
 	for i, w := range watched {
-		out.Moved = append(out.Moved, increasedCounters(w.VPCID, before[i], after[i])...)
+		out.Increased = append(out.Increased, increasedCounters(w.VPCID, before[i], after[i])...)
 	}
 	return out, err
 }
@@ -159,7 +159,7 @@ func nextHop(n plan.Namespace, from plan.Interface, to netip.Addr) net.HardwareA
 
 // injectAndWait creates the probe's veth pair, sends the packet to the MAC to, records the outcome in out, and removes
 // the pair. watched lists the VPCs in which to look for the packet. It runs in the sender's VPC namespace.
-func send(ctx context.Context, p Packet, n plan.Namespace, from plan.Interface, to net.HardwareAddr, watched []plan.Namespace, do Do, out *Result) (err error) {
+func injectAndWait(ctx context.Context, p Packet, n plan.Namespace, from plan.Interface, to net.HardwareAddr, watched []plan.Namespace, do StepRunner, out *Result) (err error) {
 	port, err := freePort(p)
 	if err != nil {
 		return err
@@ -236,7 +236,7 @@ func removeLinks() error {
 
 // createLinks creates the probe's veth pair, attaches bridgeEnd to the bridge, and waits until both ends are up. It
 // returns the device index of guestEnd.
-func createLinks(ctx context.Context, bridgeName, namespace string, do Do) (far int, err error) {
+func createLinks(ctx context.Context, bridgeName, namespace string, do StepRunner) (far int, err error) {
 	bridge, err := netlink.LinkByName(bridgeName)
 	if err != nil {
 		return 0, fmt.Errorf("find the bridge %s: %w", bridgeName, err)
@@ -266,7 +266,7 @@ func createLinks(ctx context.Context, bridgeName, namespace string, do Do) (far 
 		}
 		// Set the flags while the device is still down. Otherwise the bridge could learn that the guest's MAC is behind
 		// it.
-		if err := nlmsg.SetPortFlags(near.Attrs().Index, portFlags); err != nil {
+		if err := nlmsg.SetPortFlags(near.Attrs().Index, bridgeEndFlags); err != nil {
 			return err
 		}
 		if err := netlink.LinkSetUp(other); err != nil {
@@ -283,7 +283,7 @@ func createLinks(ctx context.Context, bridgeName, namespace string, do Do) (far 
 
 // awaitUp waits until the links are operational, because the kernel drops frames that are sent earlier.
 func awaitUp(ctx context.Context, names ...string) error {
-	ctx, cancel := context.WithTimeout(ctx, waitUp)
+	ctx, cancel := context.WithTimeout(ctx, linkUpTimeout)
 	defer cancel()
 	for {
 		up := 0

@@ -33,7 +33,7 @@ type WatchResult struct {
 	Seen       []Sighting     // every observation of the probe, in chronological order
 	// Increased lists the firewall counters that increased, in the order in which a packet passes their rules. For
 	// rules in a NAT gateway's namespace, Counter.VPC is the ID of the gateway's interface.
-	Moved []Counter
+	Increased []Counter
 }
 
 // Sighting is one observation of the probe on a network device in the VPC's namespace.
@@ -51,17 +51,17 @@ const watchGrace = 500 * time.Millisecond
 const maxObservations = 512
 
 // ActiveWatch is a running watch for a probe. Call End or Close to stop it.
-type Watching struct {
-	tap          string           // the name of the device that delivers frames to the receiving interface
-	target       Watch            // the probe to look for
-	vpc          plan.Namespace   // the configuration of the destination VPC
-	natNamespace watchedNamespace // the NAT gateway's namespace; zero if the interface is not a NAT gateway
-	natAddresses []netip.Addr     // the NAT gateway's addresses
-	counted      []plan.Namespace // the namespaces whose rule counters are read: the VPC's and the NAT gateway's
-	before       [][]savedChain   // the counters of those namespaces when the watch started
-	tracked      *conntrackWatch  // reports new connections from the kernel's connection tracker (conntrack)
-	links        *linkWatch       // captures frames on the VPC's devices
-	closed       sync.Once
+type ActiveWatch struct {
+	tap               string           // the name of the device that delivers frames to the receiving interface
+	target            Watch            // the probe to look for
+	vpc               plan.Namespace   // the configuration of the destination VPC
+	natNamespace      watchedNamespace // the NAT gateway's namespace; zero if the interface is not a NAT gateway
+	natAddresses      []netip.Addr     // the NAT gateway's addresses
+	countedNamespaces []plan.Namespace // the namespaces whose rule counters are read: the VPC's and the NAT gateway's
+	countersAtStart   [][]savedChain   // the counters of those namespaces when the watch started
+	connections       *conntrackWatch  // reports new connections from the kernel's connection tracker (conntrack)
+	links             *linkWatch       // captures frames on the VPC's devices
+	closeOnce         sync.Once
 
 	mu      sync.Mutex
 	events  []conntrackEvent // the connections so far that could be the probe
@@ -71,7 +71,7 @@ type Watching struct {
 
 // Start starts watching for a probe in the VPC that is configured as n. A probe that is sent after Start returns cannot
 // be missed. prefix begins the names of this installation's devices and namespaces.
-func Start(ctx context.Context, of Watch, n plan.Namespace, prefix string) (*Watching, error) {
+func Start(ctx context.Context, of Watch, n plan.Namespace, prefix string) (*ActiveWatch, error) {
 	i, ok := interfaceOf(n, of.ENI)
 	if !ok {
 		return nil, fmt.Errorf("watch for a probe to %s: %w", of.ENI, ErrNoInterface)
@@ -81,7 +81,7 @@ func Start(ctx context.Context, of Watch, n plan.Namespace, prefix string) (*Wat
 	}
 
 	of.Protocol = protocolTo(of.Destinations[0], of.Protocol)
-	w := &Watching{tap: plan.TapName(prefix, of.ENI), target: of, vpc: n, counted: []plan.Namespace{n}, updated: make(chan struct{}, 1)}
+	w := &ActiveWatch{tap: plan.TapName(prefix, of.ENI), target: of, vpc: n, countedNamespaces: []plan.Namespace{n}, updated: make(chan struct{}, 1)}
 	places, from := watchedNamespaces([]plan.Namespace{n}), of.Sources
 
 	// A NAT gateway forwards the probe with its own address as the source, so also watch its namespace and its
@@ -93,31 +93,31 @@ func Start(ctx context.Context, of Watch, n plan.Namespace, prefix string) (*Wat
 			w.natAddresses = append(w.natAddresses, i.PublicIP)
 		}
 		places = append(places, w.natNamespace)
-		w.counted = append(w.counted, plan.Namespace{Name: w.natNamespace.namespace, VPCID: i.ID})
+		w.countedNamespaces = append(w.countedNamespaces, plan.Namespace{Name: w.natNamespace.namespace, VPCID: i.ID})
 		if from != nil {
 			from = append(slices.Clone(from), w.natAddresses...)
 		}
 	}
 
 	var err error
-	if w.before, err = readCounters(ctx, w.family(), w.counted); err != nil {
+	if w.countersAtStart, err = readCounters(ctx, w.family(), w.countedNamespaces); err != nil {
 		return nil, err
 	}
-	if w.tracked, err = watchConntrack(places, w.matches, w.recordEvent); err != nil {
+	if w.connections, err = watchConntrack(places, w.matches, w.recordEvent); err != nil {
 		return nil, err
 	}
 	if w.links, err = watchLinks(n.Name, linkFilter{w.family(), of.Protocol, of.Port, from, of.Destinations}, w.recordFrame); err != nil {
-		w.tracked.close()
+		w.connections.close()
 		return nil, fmt.Errorf("watch for a probe in %s: %w", n.Name, err)
 	}
 	return w, nil
 }
 
-func (w *Watching) family() plan.Family { return plan.FamilyOf(w.target.Destinations[0]) }
+func (w *ActiveWatch) family() plan.Family { return plan.FamilyOf(w.target.Destinations[0]) }
 
 // matches reports whether a connection could be the probe. It ignores the source port, which is not known until the
 // probe is sent.
-func (w *Watching) matches(t tuple) bool {
+func (w *ActiveWatch) matches(t tuple) bool {
 	port := w.target.Port
 	if isEcho(w.target.Protocol) {
 		port = 0
@@ -126,7 +126,7 @@ func (w *Watching) matches(t tuple) bool {
 		(w.target.Sources == nil || slices.Contains(w.target.Sources, t.src.Addr()) || slices.Contains(w.natAddresses, t.src.Addr()))
 }
 
-func (w *Watching) recordEvent(s conntrackEvent) {
+func (w *ActiveWatch) recordEvent(s conntrackEvent) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if len(w.events) < maxObservations {
@@ -135,7 +135,7 @@ func (w *Watching) recordEvent(s conntrackEvent) {
 	w.notify()
 }
 
-func (w *Watching) recordFrame(s Sighting) {
+func (w *ActiveWatch) recordFrame(s Sighting) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	// GuestEnd is the temporary device that injects the probe, not part of its path.
@@ -146,7 +146,7 @@ func (w *Watching) recordFrame(s Sighting) {
 }
 
 // notify wakes End, if it is waiting. It never blocks.
-func (w *Watching) notify() {
+func (w *ActiveWatch) notify() {
 	select {
 	case w.updated <- struct{}{}:
 	default:
@@ -154,16 +154,16 @@ func (w *Watching) notify() {
 }
 
 // Close ends the watch.
-func (w *Watching) Close() {
-	w.closed.Do(func() {
+func (w *ActiveWatch) Close() {
+	w.closeOnce.Do(func() {
 		w.links.close()
-		w.tracked.close()
+		w.connections.close()
 	})
 }
 
 // End stops the watch, and reports what happened to the probe that has the given source port. If the probe got no
 // reply, its conntrack entries are deleted.
-func (w *Watching) End(ctx context.Context, port int) (WatchResult, error) {
+func (w *ActiveWatch) End(ctx context.Context, port int) (WatchResult, error) {
 	defer w.Close()
 
 	timer := time.NewTimer(watchGrace)
@@ -179,12 +179,12 @@ func (w *Watching) End(ctx context.Context, port int) (WatchResult, error) {
 		}
 	}
 
-	after, err := readCounters(ctx, w.family(), w.counted)
+	after, err := readCounters(ctx, w.family(), w.countedNamespaces)
 	if err != nil {
 		return out, errors.Join(err, deleteEntries(of))
 	}
-	for n, c := range w.counted {
-		out.Moved = append(out.Moved, increasedCounters(c.VPCID, w.before[n], after[n])...)
+	for n, c := range w.countedNamespaces {
+		out.Increased = append(out.Increased, increasedCounters(c.VPCID, w.countersAtStart[n], after[n])...)
 	}
 
 	if slices.ContainsFunc(of, func(s conntrackEvent) bool { return s.answered }) {
@@ -195,7 +195,7 @@ func (w *Watching) End(ctx context.Context, port int) (WatchResult, error) {
 
 // result returns what has been observed so far of the probe with the given source port, and its conntrack events.
 // finished is true if the probe has completed its path, so waiting longer would add nothing.
-func (w *Watching) result(port int) (out WatchResult, of []conntrackEvent, over bool) {
+func (w *ActiveWatch) result(port int) (out WatchResult, of []conntrackEvent, finished bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 

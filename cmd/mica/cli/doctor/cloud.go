@@ -138,7 +138,7 @@ func rebalancingCheck(cmd *cobra.Command) []doctor.Check {
 
 // unknownGuests checks that the servers know all guests of this host, or on a server, of all hosts.
 func unknownGuests(cmd *cobra.Command, cfg *settings.Config) []doctor.Check {
-	kept, err := assigned.Kept(cfg.DataDir)
+	kept, err := assigned.KeptInstances(cfg.DataDir)
 	strays, _ := ask[[]adminapi.StrayView](cmd, quick, "/v1/strays")
 	for _, s := range strays {
 		if !slices.Contains(kept, s.Instance) {

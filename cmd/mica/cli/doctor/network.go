@@ -30,7 +30,7 @@ func vpnChecks(all []adminapi.ClientVPNView) []doctor.Check {
 // balancerChecks warns if this host's kernel cannot preserve client addresses, and about target groups and PrivateLink
 // endpoints that do not work as their settings say. The latter needs a running server.
 func balancerChecks(cmd *cobra.Command) (checks []doctor.Check) {
-	if os.Geteuid() == 0 && !kernel.ReturnsReplies() {
+	if os.Geteuid() == 0 && !kernel.CanReturnReplies() {
 		checks = append(checks, warning("load balancers", "this host cannot preserve client IP addresses: "+
 			"it needs the kernel modules xt_TEE, xt_connmark, ebt_mark_m and ebt_snat", ""))
 	}

@@ -141,7 +141,7 @@ func openDisk(
 		return nil, nil, nil, err
 	}
 	defer file.Close()
-	if disk, err = images.Examine(ctx, file,
+	if disk, err = images.PrepareDisk(ctx, file,
 		imagestore.Options{Format: format, Bootable: true, AllDisks: true}); err != nil {
 		return nil, nil, nil, fmt.Errorf("%s: %w", path, err)
 	}

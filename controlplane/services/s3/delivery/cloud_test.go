@@ -47,7 +47,7 @@ func newCloud(t *testing.T) *cloud {
 	c.Do(`CreateBucket {"Bucket":"mine"}`)
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	c.must(err)
-	server := (&dispatch.Server{DB: c.DB, Buckets: c.service}).NewServer()
+	server := (&dispatch.Server{DB: c.DB, Buckets: c.service}).NewGRPCServer()
 	go func() { _ = server.Serve(l) }()
 	t.Cleanup(server.Stop)
 	conn, err := grpc.NewClient(l.Addr().String(), grpc.WithTransportCredentials(insecure.NewCredentials()))

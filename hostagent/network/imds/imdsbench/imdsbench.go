@@ -28,9 +28,9 @@ const (
 	baselineAddress = "169.254.169.254:8080" // where the plain handler listens
 	// addressCount is the number of source addresses. The service limits the request rate of each address, so the
 	// benchmark needs many.
-	guests  = 64
-	clients = 16 // goroutines that send requests at the same time
-	rounds  = 4  // how often each of the two servers is measured
+	addressCount = 64
+	clients      = 16 // goroutines that send requests at the same time
+	rounds       = 4  // how often each of the two servers is measured
 )
 
 // Result has the requests per second of the metadata service (Ours) and of the plain handler (Baseline).
@@ -92,20 +92,20 @@ func Run(ctx context.Context, d time.Duration) (res Result, err error) {
 
 // guestsByAddress tells the metadata service which guest has each address. All addresses belong to one instance, so
 // they share a session token, but each has its own rate limit.
-type boots map[netip.Addr]*agentpb.Boot
+type guestsByAddress map[netip.Addr]*agentpb.Boot
 
 // Boot returns the description of the guest that has an address.
-func (b boots) Boot(_ string, ip netip.Addr) *agentpb.Boot { return b[ip] }
+func (b guestsByAddress) Boot(_ string, ip netip.Addr) *agentpb.Boot { return b[ip] }
 
 // Boots lists no guests. The service then does not restrict the IP TTL during TCP handshakes.
-func (b boots) Boots(string) []*agentpb.Boot { return nil }
+func (b guestsByAddress) Boots(string) []*agentpb.Boot { return nil }
 
 // address returns the guest's source address number i.
 func address(i int) netip.Addr { return netip.AddrFrom4([4]byte{172, 31, 0, byte(16 + i)}) }
 
 // setUpNetwork creates a bridge in the network namespace vpc, and connects the namespace guest to it. It gives guest
 // all the source addresses, and returns the guest description for each.
-func setUpNetwork(vpc, guest *nstest.NS) (boots, error) {
+func setUpNetwork(vpc, guest *nstest.NS) (guestsByAddress, error) {
 	err := errors.Join(
 		vpc.IP("link add br0 type bridge", "addr add 172.31.0.1/20 dev br0", "link set br0 up", "addr add 169.254.169.254/32 dev lo"),
 		nstest.Join(vpc, "tap0", guest, "02:00:00:00:00:05"),
@@ -114,8 +114,8 @@ func setUpNetwork(vpc, guest *nstest.NS) (boots, error) {
 		return nil, err
 	}
 
-	b := boots{}
-	for i := range guests {
+	b := guestsByAddress{}
+	for i := range addressCount {
 		b[address(i)] = &agentpb.Boot{InstanceId: "i-0123456789abcdef0", Metadata: &agentpb.Metadata{
 			HttpTokens: "required", HopLimit: 1, Region: "bench",
 			Interfaces: []*agentpb.InterfaceMeta{{Mac: "02:00:00:00:00:05", VpcId: vpcID, PrivateIp: address(i).String()}},
@@ -128,7 +128,7 @@ func setUpNetwork(vpc, guest *nstest.NS) (boots, error) {
 }
 
 // serve starts the metadata service and the baseline server inside the VPC's namespace.
-func serve(ctx context.Context, wg *sync.WaitGroup, vpc *nstest.NS, b boots, dir string) error {
+func serve(ctx context.Context, wg *sync.WaitGroup, vpc *nstest.NS, b guestsByAddress, dir string) error {
 	s, err := imds.New(imds.Config{Guests: b, Dir: dir, InNamespace: func(_ string, fn func() error) error { return vpc.Do(fn) }})
 	if err != nil {
 		return err
@@ -210,7 +210,7 @@ func runClient(ctx context.Context, guest *nstest.NS, c int, addr string, reques
 		r *bufio.Reader
 	}
 	var conns []kept
-	for i := c; i < guests; i += clients {
+	for i := c; i < addressCount; i += clients {
 		nc, err := guest.Dial(&net.TCPAddr{IP: address(i).AsSlice()})(ctx, "tcp4", addr)
 		if err != nil {
 			return err

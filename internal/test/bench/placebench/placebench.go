@@ -54,7 +54,7 @@ func NewCloud(hosts int, seed uint64, policy scheduler.Policy) (*Cloud, error) {
 		part := 0.2 + 0.6*c.rand.Float64()
 		u := &model.HostUsage{ID: h.ID, Boots: int(part * 20), VCPUs: int(part * float64(vcpus*2)), MemoryMiB: int(part * float64(h.MemoryMiB))}
 		err := c.update(i, func(tx *store.Tx) error {
-			return errors.Join(store.Hosts.Put(tx, h), store.HostUsage.Put(tx, u), lifecycle.Index(tx, policy, h.ID))
+			return errors.Join(store.Hosts.Put(tx, h), store.HostUsage.Put(tx, u), lifecycle.UpdateIndex(tx, policy, h.ID))
 		})
 		if err != nil {
 			return nil, err
@@ -117,7 +117,7 @@ func Packing(instances int, seed uint64) (ours, bound float64, err error) {
 	for i := range instances/3 + 100 {
 		h := &model.Host{ID: fmt.Sprintf("host-%017x", i), Name: fmt.Sprint(i), Region: region, Zone: zones[0], Arch: "x86_64", Up: true, VCPUs: packVCPUs, MemoryMiB: packMemory}
 		if err := c.update(i, func(tx *store.Tx) error {
-			return errors.Join(store.Hosts.Put(tx, h), lifecycle.Index(tx, c.policy, h.ID))
+			return errors.Join(store.Hosts.Put(tx, h), lifecycle.UpdateIndex(tx, c.policy, h.ID))
 		}); err != nil {
 			return 0, 0, err
 		}
