@@ -43,7 +43,7 @@ func (s *Store) sharedDir() string {
 }
 
 // checkMounted fails if the shared directory, which is on Ceph's file system, is missing. Without this check, volumes
-// would appear to have lost the files in that directory: their UEFI variables, TPMPath state and saved memory.
+// would appear to have lost the files in that directory: their UEFI variables, TPM state and saved memory.
 func (s *Store) checkMounted() error {
 	if dir := s.sharedDir(); dir != "" {
 		if _, err := os.Stat(dir); err != nil {

@@ -11,7 +11,7 @@ import (
 )
 
 // Companions are the extensions of the files that accompany a volume's disk when it moves to another host: its guest's
-// UEFI variables, TPMPath state and saved memory.
+// UEFI variables, TPM state and saved memory.
 var Companions = []string{variablesExtension, tpmExtension, memoryExtension}
 
 // companionPath returns the path of a volume's file with the extension, which must be one of Companions.

@@ -10,7 +10,7 @@ import (
 	"strings"
 )
 
-// Extensions of the files that hold a guest's UEFI variables and the state of its TPMPath (Trusted Platform Module). Both
+// Extensions of the files that hold a guest's UEFI variables and the state of its TPM (Trusted Platform Module). Both
 // files belong to the volume that the guest boots from. The variables are a raw image of flash memory, which the guest
 // writes and the store does not parse.
 const (
@@ -82,7 +82,7 @@ func (s *Store) AddVariables(ctx context.Context, volume string, flash []byte) (
 	return path, err
 }
 
-// TPMPath returns the path of a volume's TPMPath state file. The caller writes the file, which is moved and deleted with
+// TPM returns the path of a volume's TPM state file. The caller writes the file, which is moved and deleted with
 // the volume.
 func (s *Store) TPMPath(volume string) (string, error) {
 	path, err := s.volumePath(volume)

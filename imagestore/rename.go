@@ -9,7 +9,7 @@ import (
 	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
-// Rename changes a volume's ID. It keeps the disk, UEFI variables and TPMPath state, and deletes the volume's other files,
+// Rename changes a volume's ID. It keeps the disk, UEFI variables and TPM state, and deletes the volume's other files,
 // such as saved memory. It can be repeated after a crash. No guest may be using either ID, and nothing else may use the
 // old ID until Rename has succeeded.
 func (s *Store) Rename(from, to string) error {
@@ -26,7 +26,7 @@ func (s *Store) Rename(from, to string) error {
 	return s.DeleteVolume(from)
 }
 
-// renameDiskAndFirmware renames a volume's UEFI variables, TPMPath state and disk. The disk comes last, because Rename
+// renameDiskAndFirmware renames a volume's UEFI variables, TPM state and disk. The disk comes last, because Rename
 // skips this step once a disk has the new ID.
 func (s *Store) renameDiskAndFirmware(from, to string) error {
 	defer s.lockVolume(from)()

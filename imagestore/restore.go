@@ -13,13 +13,13 @@ import (
 )
 
 // The names under which a snapshot stores a volume's UEFI variables (the firmware's settings) and the state of its
-// virtual TPMPath (a security chip that holds keys).
+// virtual TPM (a security chip that holds keys).
 const (
 	FileVariables = "uefi-variables"
 	FileTPM       = "tpm"
 )
 
-// RestoreFirmware writes the UEFI variables and the TPMPath state of a volume that is about to be restored.
+// RestoreFirmware writes the UEFI variables and the TPM state of a volume that is about to be restored.
 func (s *Store) RestoreFirmware(volume string, files map[string][]byte) error {
 	path, err := s.volumePath(volume)
 	if err != nil {

@@ -51,7 +51,7 @@ func (a *Agent) moveDisks(ctx context.Context, b *agentpb.Boot) (again time.Dura
 }
 
 // moveDisk takes the next step in moving one disk, and returns when to call it again. It starts a new copy only if
-// checkMayStart is true.
+// mayStart is true.
 func (a *Agent) moveDisk(ctx context.Context, copier hypervisor.DiskCopier, b *agentpb.Boot, want *agentpb.Volume, mayStart bool) (time.Duration, error) {
 	const poll = 500 * time.Millisecond
 	serial, to := boot.Serial(want.Id), a.targetPool(want)

@@ -44,7 +44,7 @@ func (r *diskReserve) refill(freeMiB int64) {
 }
 
 // freeIfFull shrinks the reserve by one step if err means that the disk is full, and reports whether the caller should
-// try again. freesDiskSpace says that the caller's work will free disk space; only such work may use the last half of the
+// try again. makesRoom says that the caller's work will free disk space; only such work may use the last half of the
 // reserve.
 func (r *diskReserve) freeIfFull(err error, makesRoom bool) bool {
 	if full := errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) || errors.Is(err, imagestore.ErrNoSpace); !full || r.path == "" {

@@ -118,7 +118,7 @@ type bucket struct {
 	bytes, delayed int
 }
 
-// tokenBucket returns a device's token bucket, or the zero value if it has none.
+// bucketOf returns a device's token bucket, or the zero value if it has none.
 func bucketOf(t *testing.T, ns, device string) (b bucket) {
 	t.Helper()
 	out, err := exec.Command("ip", "netns", "exec", ns, "tc", "-s", "qdisc", "show").CombinedOutput()

@@ -102,7 +102,7 @@ func (w *world) again() {
 	w.k = k
 }
 
-// endRevokedLocked makes connections end when their rules are removed, so that a change takes effect immediately.
+// endRevoked makes connections end when their rules are removed, so that a change takes effect immediately.
 func (w *world) endRevoked() {
 	w.strict = true
 	w.again()

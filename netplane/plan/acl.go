@@ -43,7 +43,7 @@ func (v VPC) aclChainsOf(bridges []string) (names []string) {
 //
 // The sender's host routes a packet, and checks the outbound ACL. The inbound ACL is usually left to the destination's
 // host, so that the destination's flow log shows a rejection. There, a packet counts as entering the subnet if it has
-// the source MAC of the VPCNamespace's built-in router, and a source address outside the subnet. The MAC is not enough, because
+// the source MAC of the VPC's built-in router, and a source address outside the subnet. The MAC is not enough, because
 // IPv6 and the packets of services such as load balancers are routed even within a subnet.
 func (n *namespaceBuilder) aclChains() []Chain {
 	find := Chain{Name: chainACL}

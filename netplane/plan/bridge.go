@@ -6,7 +6,7 @@ import "fmt"
 // switch).
 //
 // No ARP packet from a guest is ever delivered, so guests cannot spoof ARP. These rules answer the requests for the
-// addresses of the VPCNamespace's router and of services such as DNS. The bridge itself answers the requests for other guests'
+// addresses of the VPC's router and of services such as DNS. The bridge itself answers the requests for other guests'
 // addresses, from a table that Mica fills (proxy ARP).
 func (n *namespaceBuilder) bridgeTables() []Table {
 	arp := []string{}

@@ -8,7 +8,7 @@ import (
 	"slices"
 )
 
-// check validates the VPCNamespace, and returns an error if its network namespace cannot be built safely. If leaving out an
+// check validates the VPC, and returns an error if its network namespace cannot be built safely. If leaving out an
 // invalid item allows no extra traffic, check only removes the item and records a warning. seen collects the names and
 // addresses that must be unique on the whole host.
 func (n *namespaceBuilder) check(seen claims) error {
@@ -30,7 +30,7 @@ func (n *namespaceBuilder) check(seen claims) error {
 		}
 	}
 
-	// local holds the names and addresses that must be unique within the VPCNamespace.
+	// local holds the names and addresses that must be unique within the VPC.
 	local := make(claims, 2*len(v.Interfaces)+2*len(v.Remotes)+len(v.Groups)+len(v.Subnets))
 	for _, s := range v.Subnets {
 		errs = append(errs, n.checkSubnet(s, local))
@@ -55,7 +55,7 @@ func (n *namespaceBuilder) check(seen claims) error {
 }
 
 // checkSubnet validates a subnet's ID, IPv4 block and router address. It reserves the name of the subnet's bridge in
-// local, the names in use in the VPCNamespace.
+// local, the names in use in the VPC.
 func (n *namespaceBuilder) checkSubnet(s Subnet, local claims) error {
 	switch {
 	case !isID(s.ID):
@@ -77,7 +77,7 @@ func (n *namespaceBuilder) checkSubnet(s Subnet, local claims) error {
 }
 
 // checkInterface validates a network interface on this host. It reserves the interface's MAC and private addresses in
-// local (unique in the VPCNamespace), and its device name and public addresses in seen (unique on the host).
+// local (unique in the VPC), and its device name and public addresses in seen (unique on the host).
 func (n *namespaceBuilder) checkInterface(i Interface, local, seen claims) error {
 	s, ok := n.vpc.subnet(i.SubnetID)
 	switch {
@@ -135,7 +135,7 @@ func (n *namespaceBuilder) checkLists(local claims) {
 }
 
 // checkRemotes validates the identifiers (VNIs) of the subnets' tunnels to other hosts. It also removes the invalid
-// entries of Remotes, the VPCNamespace's interfaces on other hosts. Such an entry causes only a warning, because bad data about
+// entries of Remotes, the VPC's interfaces on other hosts. Such an entry causes only a warning, because bad data about
 // another host must not take this host's network down.
 func (n *namespaceBuilder) checkRemotes(local, seen claims) error {
 	var errs []error

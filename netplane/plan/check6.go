@@ -6,7 +6,7 @@ import (
 )
 
 // checkIPv6 removes invalid IPv6 blocks, addresses and prefixes, with a warning. Removing them allows no extra traffic,
-// and the VPCNamespace's IPv4 keeps working.
+// and the VPC's IPv4 keeps working.
 func (n *namespaceBuilder) checkIPv6() {
 	v := &n.vpc
 	v.CIDRs6 = filtered(v.CIDRs6, n.checkBlock6)
@@ -26,7 +26,7 @@ func (n *namespaceBuilder) checkIPv6() {
 		block := blocks[subnet]
 		around, _ := p.Addr().Prefix(DelegatedBits)
 		switch {
-		case len(v.CIDRs6) == 0: // the VPCNamespace has no usable IPv6 block; if it had an unusable one, checkBlock6 has already warned
+		case len(v.CIDRs6) == 0: // the VPC has no usable IPv6 block; if it had an unusable one, checkBlock6 has already warned
 		case !wellFormed || !block.Contains(p.Addr()) || p.Contains(block.Addr()) || p.Contains(router6(block)):
 			n.warn("%s: %v is skipped: it is not a valid guest address or prefix in the IPv6 block of %s", id, p, subnet)
 		case owners[p] != "" || (owners[around] != "" && owners[around] != id):
@@ -58,7 +58,7 @@ func (n *namespaceBuilder) checkIPv6() {
 	})
 }
 
-// checkBlock6 reports whether this host can use an IPv6 block of the VPCNamespace, and records a warning if it cannot.
+// checkBlock6 reports whether this host can use an IPv6 block of the VPC, and records a warning if it cannot.
 func (n *namespaceBuilder) checkBlock6(c netip.Prefix) bool {
 	switch {
 	case n.host.NoIPv6:
@@ -73,7 +73,7 @@ func (n *namespaceBuilder) checkBlock6(c netip.Prefix) bool {
 	return false
 }
 
-// isBlock6 reports whether c can be the IPv6 block of a VPCNamespace or a subnet. Services6 is reserved for services such as
+// isBlock6 reports whether c can be the IPv6 block of a VPC or a subnet. Services6 is reserved for services such as
 // DNS.
 func isBlock6(c netip.Prefix) bool {
 	a := c.Addr()

@@ -20,8 +20,8 @@ const (
 )
 
 // VPNServer holds the extra settings for the network namespace of a Client VPN server, through which remote users reach
-// a VPCNamespace. The clients' encrypted packets arrive over a separate link from the host; inside the namespace, its device is
-// named GatewayLink. The VPCNamespace therefore needs no internet gateway, and its security groups and ACLs see only the
+// a VPC. The clients' encrypted packets arrive over a separate link from the host; inside the namespace, its device is
+// named GatewayLink. The VPC therefore needs no internet gateway, and its security groups and ACLs see only the
 // decrypted traffic.
 type VPNServer struct {
 	HostLink  Link         // the host's end of the link to the server
@@ -29,7 +29,7 @@ type VPNServer struct {
 	Public    netip.Prefix // the address that clients connect to, on GatewayLink
 	Tunnel    netip.Prefix // the server's own address in the range that clients get theirs from, on VPNDevice
 	// Routes are the namespace's two default routes, used instead of ServiceNamespace.Route. The route in the main
-	// table leads to the host, and the route in vpnRouteTable leads into the VPCNamespace.
+	// table leads to the host, and the route in vpnRouteTable leads into the VPC.
 	Routes []Route
 	// Rule selects vpnRouteTable for the clients' decrypted packets.
 	Rule RoutingRule
@@ -37,7 +37,7 @@ type VPNServer struct {
 	Allowed []netip.Prefix
 }
 
-// addVPNs adds the VPN settings to the namespaces of the VPCNamespace's VPN servers. An invalid server is skipped, so its
+// addVPNs adds the VPN settings to the namespaces of the VPC's VPN servers. An invalid server is skipped, so its
 // namespace accepts no connections.
 func (n *namespaceBuilder) addVPNs(root *HostNamespace) {
 	for _, i := range n.vpc.Interfaces {
@@ -85,7 +85,7 @@ func (n *namespaceBuilder) addVPN(b *ServiceNamespace, i Interface, root *HostNa
 // vpnTables returns the firewall of a VPN server. It checks every packet of a client's connection against the allowed
 // destinations, in both directions, so removing a destination also stops open connections. The server's process cannot
 // open connections; it can only answer its clients. In the rules, "gw" is the link to the host, and "eth0" the link to
-// the VPCNamespace.
+// the VPC.
 func vpnTables(i Interface, allowed []netip.Prefix) []Table {
 	v, protocol := i.ClientVPN, "udp"
 	if v.TCP {
@@ -125,8 +125,8 @@ func vpnTables(i Interface, allowed []netip.Prefix) []Table {
 			{Name: "PREROUTING", Policy: "ACCEPT"},
 			{Name: "INPUT", Policy: "ACCEPT"},
 			{Name: "OUTPUT", Policy: "ACCEPT"},
-			// The VPCNamespace has no route to the clients' addresses, so replace their source with the server's own address in
-			// the VPCNamespace.
+			// The VPC has no route to the clients' addresses, so replace their source with the server's own address in
+			// the VPC.
 			{Name: "POSTROUTING", Policy: "ACCEPT", Rules: []string{fmt.Sprintf("-o eth0 -j SNAT --to-source %s", i.PrivateIP)}},
 		}},
 	}
@@ -150,7 +150,7 @@ func intersection(a, b []netip.Prefix) (out []netip.Prefix) {
 	return slices.Compact(out)
 }
 
-// vpnLinks returns the names of the host's links to a VPCNamespace's VPN servers.
+// vpnLinks returns the names of the host's links to a VPC's VPN servers.
 func vpnLinks(prefix string, v VPC) (names []string) {
 	for _, i := range v.Interfaces {
 		if i.ClientVPN != nil {
@@ -160,8 +160,8 @@ func vpnLinks(prefix string, v VPC) (names []string) {
 	return names
 }
 
-// LeadsToVPNServer reports whether a link of the host leads to a VPN server instead of a VPCNamespace. A server's namespace is
-// named after its network interface (eni-...), and a VPCNamespace's is not.
+// LeadsToVPNServer reports whether a link of the host leads to a VPN server instead of a VPC. A server's namespace is
+// named after its network interface (eni-...), and a VPC's is not.
 func (l Link) LeadsToVPNServer() bool { return strings.Contains(l.PeerIn, "-eni-") }
 
 // write prints the devices, addresses, routes and neighbour entries of x, the server's namespace, for the plan's text

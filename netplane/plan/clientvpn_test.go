@@ -6,7 +6,7 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// withClientVPN is a VPCNamespace without an internet gateway. Of its two VPN servers, one has an address outside the pool.
+// withClientVPN is a VPC without an internet gateway. Of its two VPN servers, one has an address outside the pool.
 func withClientVPN() plan.Host {
 	h := shop()
 	v := &h.VPCs[0]

@@ -10,7 +10,7 @@ import (
 // This file supports incremental updates. A partial plan is built from all network interfaces on this host, but from
 // only a selection of the interfaces on other hosts and of the security groups' members. Two partial plans of the same
 // selection, from before and after a change, differ by exactly that change. The time to build them does not grow with
-// the VPCNamespace.
+// the VPC.
 
 // WithDelta returns the full plan d with the change between two partial plans applied. Its cost grows with the size of
 // the VPCs that changed.
@@ -31,7 +31,7 @@ func (d Desired) WithDelta(before, after Desired) Desired {
 	return d
 }
 
-// WithDelta returns n, the full plan of one VPCNamespace, with the change from the partial plan oldPart to newPart applied.
+// WithDelta returns n, the full plan of one VPC, with the change from the partial plan oldPart to newPart applied.
 func (n Namespace) WithDelta(oldPart, newPart Namespace) Namespace {
 	out := newPart
 	out.Sets = slices.Clone(newPart.Sets)
@@ -40,7 +40,7 @@ func (n Namespace) WithDelta(oldPart, newPart Namespace) Namespace {
 	}
 
 	out.Neighbours = applyDelta(n.Neighbours, oldPart.Neighbours, newPart.Neighbours, Neighbour.key)
-	if newPart.Guard6 != nil { // the VPCNamespace has IPv6, where remote interfaces can have routes, so a partial plan lacks some routes
+	if newPart.Guard6 != nil { // the VPC has IPv6, where remote interfaces can have routes, so a partial plan lacks some routes
 		out.Routes = applyDelta(n.Routes, oldPart.Routes, newPart.Routes, Route.key)
 	}
 
@@ -155,14 +155,14 @@ func CanApplyDelta(before, after Desired) bool {
 		})
 }
 
-// sameSharedSettings reports whether two versions of a VPCNamespace agree in the settings that affect many interfaces at once,
+// sameSharedSettings reports whether two versions of a VPC agree in the settings that affect many interfaces at once,
 // such as address blocks, peerings and security group rules.
 func (v VPC) sameSharedSettings(o VPC) bool {
 	peered := slices.ContainsFunc(v.Groups, func(g Group) bool { return g.VPC != "" && g.VPC != v.ID })
 	sameBlock6 := func(a, b Subnet) bool { return a.CIDR6 == b.CIDR6 }
 	return slices.Equal(v.CIDRs6, o.CIDRs6) && (len(v.CIDRs6) == 0 || slices.EqualFunc(v.Subnets, o.Subnets, sameBlock6)) &&
 		slices.Equal(v.CIDRs, o.CIDRs) && v.InternetGateway == o.InternetGateway && v.DNS == o.DNS && v.LogFlows == o.LogFlows &&
-		// A member of a peered VPCNamespace's security group is allowed only if the subnets' routes lead to it. With such a
+		// A member of a peered VPC's security group is allowed only if the subnets' routes lead to it. With such a
 		// group, the subnets must therefore be unchanged too.
 		reflect.DeepEqual(v.Peerings, o.Peerings) && (!peered || reflect.DeepEqual(v.Subnets, o.Subnets)) &&
 		slices.EqualFunc(v.Groups, o.Groups, func(a, b Group) bool {

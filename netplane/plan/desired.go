@@ -9,18 +9,18 @@ import (
 // so equal inputs give equal plans.
 type Desired struct {
 	Prefix     string      // the beginning of the names of this Mica installation's namespaces
-	Namespaces []Namespace // one for each VPCNamespace, sorted by name
+	Namespaces []Namespace // one for each VPC, sorted by name
 	Host       HostNamespace
-	Services   []ServiceNamespace // the namespaces of NAT gateways, load balancers and VPCNamespace endpoints
+	Services   []ServiceNamespace // the namespaces of NAT gateways, load balancers and VPC endpoints
 	Peers      []PeerLink         // the links between the namespaces of peered VPCs
-	// Keep names the namespaces that must be left unchanged, because their VPCNamespace's input was invalid. Bad input must not
+	// Keep names the namespaces that must be left unchanged, because their VPC's input was invalid. Bad input must not
 	// take a running network down.
 	Keep []string
 	// Warnings say which parts of the input were skipped, and why.
 	Warnings []string
 }
 
-// Namespace is the network namespace of one VPCNamespace on this host. A namespace has its own devices, routes and firewall, so
+// Namespace is the network namespace of one VPC on this host. A namespace has its own devices, routes and firewall, so
 // VPCs can use the same addresses.
 type Namespace struct {
 	Name         string // <prefix>-<vpc id>
@@ -29,7 +29,7 @@ type Namespace struct {
 	Sets         []Set
 	Tables       []Table  // iptables and ip6tables; Mica owns all their chains
 	BridgeTables []Table  // ebtables, the firewall for Ethernet frames; Mica owns all its chains
-	Guard6       *Guard6  // nftables rules for IPv6; nil unless the VPCNamespace has an IPv6 block
+	Guard6       *Guard6  // nftables rules for IPv6; nil unless the VPC has an IPv6 block
 	Meter        Meter    // the traffic to count for usage reports
 	Links        []Link   // the devices other than Ports and Tunnels, such as the subnets' bridges
 	Ports        []Port   // the guests' connections to the bridges
@@ -39,7 +39,7 @@ type Namespace struct {
 	Routes       []Route
 	RoutingRules []RoutingRule
 	Neighbours   []Neighbour
-	// VPCNamespace is the validated input from which this plan was built. When rules change, open connections are checked
+	// VPC is the validated input from which this plan was built. When rules change, open connections are checked
 	// against it.
 	VPC VPC
 }

@@ -74,7 +74,7 @@ func filtered[T any](list []T, keep func(T) bool) []T {
 	return out
 }
 
-// family returns the IP family of the VPCNamespace's CIDRs. That is IPv4, except in the copy that view(IPv6) returns.
+// family returns the IP family of the VPC's CIDRs. That is IPv4, except in the copy that view(IPv6) returns.
 func (v VPC) family() Family {
 	if len(v.CIDRs) == 0 {
 		return IPv4
@@ -82,10 +82,10 @@ func (v VPC) family() Family {
 	return FamilyOf(v.CIDRs[0].Addr())
 }
 
-// view returns a copy of the VPCNamespace with only the addresses, routes and rules of one IP family. The code that builds
+// view returns a copy of the VPC with only the addresses, routes and rules of one IP family. The code that builds
 // firewall rules and checks connections works on such copies, so it serves both families.
 //
-// In the IPv6 copy, VPCNamespace.CIDRs and Subnet.CIDR hold the IPv6 blocks. An interface has no PrivateIP there, and all its
+// In the IPv6 copy, VPC.CIDRs and Subnet.CIDR hold the IPv6 blocks. An interface has no PrivateIP there, and all its
 // IPv6 addresses are in Secondary.
 func (v VPC) view(f Family) VPC {
 	dualStack := len(v.CIDRs6) > 0
@@ -115,7 +115,7 @@ func (v VPC) view(f Family) VPC {
 		v.Peerings[i].CIDRs = f.prefixes(p.CIDRs)
 	}
 
-	// A VPCNamespace without IPv6 keeps its IPv6 rules, so that they are later reported as invalid instead of silently ignored.
+	// A VPC without IPv6 keeps its IPv6 rules, so that they are later reported as invalid instead of silently ignored.
 	if dualStack {
 		v.Groups = slices.Clone(v.Groups)
 		rule := func(r Rule) bool { return !f.excludes(r.CIDR) }
@@ -126,7 +126,7 @@ func (v VPC) view(f Family) VPC {
 	return v
 }
 
-// addressedByIPv6 returns the part of the VPCNamespace that has IPv6, with IPv6 addresses in the place of IPv4 ones. It copies
+// addressedByIPv6 returns the part of the VPC that has IPv6, with IPv6 addresses in the place of IPv4 ones. It copies
 // only the fields that it lists, so a feature that supports only IPv4 is left out and adds no IPv6 rules.
 func (v VPC) addressedByIPv6() VPC {
 	out := VPC{

@@ -7,7 +7,7 @@ import (
 	"slices"
 )
 
-// The names of iptables chains in a VPCNamespace's network namespace. Each security group also has an inbound and an outbound
+// The names of iptables chains in a VPC's network namespace. Each security group also has an inbound and an outbound
 // chain, named by its ID and "-in" or "-out".
 //
 // Some chains serve middleboxes: NAT gateways, and guests that act as routers. Their interfaces have EC2's
@@ -25,7 +25,7 @@ const (
 	chainOutbound  = "outbound"  // translates private source addresses to public ones
 )
 
-// dropUntranslatedFromGateway is the rule that drops packets from outside the VPCNamespace that NAT has not translated. Such
+// dropUntranslatedFromGateway is the rule that drops packets from outside the VPC that NAT has not translated. Such
 // packets were sent directly to a private address, instead of a public one.
 const dropUntranslatedFromGateway = "-i gw -m conntrack ! --ctstate SNAT,DNAT -j DROP"
 
@@ -49,7 +49,7 @@ func (n *namespaceBuilder) filterTable() Table {
 	}
 
 	if len(n.vpc.Peerings) > 0 {
-		// A peered VPCNamespace may send only to subnets that route their replies back to it.
+		// A peered VPC may send only to subnets that route their replies back to it.
 		forward = append(forward, "-i px-+ -j "+chainPeerReturnRoute)
 		if n.usesOverlay() {
 			// A packet that continues to another host is exempt from connection tracking, because its replies never
@@ -75,12 +75,12 @@ func (n *namespaceBuilder) filterTable() Table {
 		forward = append(forward, matchFromTunnel+" -g "+chainIngress)
 	}
 	if len(n.vpc.Peerings) > 0 {
-		// The peered VPCNamespace's namespace has checked the egress rules.
+		// The peered VPC's namespace has checked the egress rules.
 		forward = append(forward, "-i px-+ -g "+chainIngress)
 	}
 
 	if n.vpc.InternetGateway {
-		// Packets for the VPCNamespace's own addresses must not leave it, even if no subnet contains the address.
+		// Packets for the VPC's own addresses must not leave it, even if no subnet contains the address.
 		for _, c := range n.vpc.CIDRs {
 			forward = append(forward, fmt.Sprintf("-d %s -o gw -j DROP", c.Masked()))
 		}
@@ -128,7 +128,7 @@ func (n *namespaceBuilder) filterTable() Table {
 
 	for _, g := range n.vpc.Groups {
 		if g.VPC != "" && g.VPC != n.vpc.ID {
-			continue // a peered VPCNamespace's group needs no chains; rules here only match against its members' addresses
+			continue // a peered VPC's group needs no chains; rules here only match against its members' addresses
 		}
 		t.Chains = append(t.Chains,
 			Chain{Name: g.ID + "-in", Rules: n.groupRules(g.ID, g.Ingress, true)},
@@ -167,14 +167,14 @@ func (n *namespaceBuilder) matchRealm(realm int) string {
 }
 
 // ingressRules returns the rules that decide whether a packet's receiver may get it. A packet for the outside, a peered
-// VPCNamespace or another host is accepted, because any ingress rules are checked there.
+// VPC or another host is accepted, because any ingress rules are checked there.
 func (n *namespaceBuilder) ingressRules() []string {
 	var out []string
 	if n.vpc.InternetGateway || n.vpc.gateway6.enabled() {
 		out = append(out, "-o gw -j ACCEPT")
 	}
 	if len(n.vpc.Peerings) > 0 {
-		out = append(out, "-o px-+ -j ACCEPT") // the peered VPCNamespace checks its own ingress rules
+		out = append(out, "-o px-+ -j ACCEPT") // the peered VPC checks its own ingress rules
 	}
 
 	out = append(out, "-j "+chainDelivered)
@@ -303,11 +303,11 @@ func (n *namespaceBuilder) rawTable() Table {
 }
 
 // borderRules returns the rules of the raw table that check the addresses of packets from other hosts and from peered
-// VPCs. "local" is the ipset of the VPCNamespace's addresses on this host.
+// VPCs. "local" is the ipset of the VPC's addresses on this host.
 func (n *namespaceBuilder) borderRules() (pre []string) {
 	local := n.family.setName(setLocal)
 	if n.usesOverlay() {
-		// Another host must not send from the address of an interface on this host. If the VPCNamespace has a middlebox, such a
+		// Another host must not send from the address of an interface on this host. If the VPC has a middlebox, such a
 		// packet may be one that it forwards, so the check is omitted.
 		if !n.vpc.hasMiddleboxes() {
 			pre = append(pre, matchFromTunnel+" -m set --match-set "+local+" src -j DROP")
@@ -362,7 +362,7 @@ func (n *namespaceBuilder) portRules() []string {
 
 // natTable returns the iptables table that implements the internet gateway. DNAT rewrites a public destination address
 // to the private one, and SNAT rewrites a private source address to the public one. A packet to another guest's public
-// address leaves the VPCNamespace and enters it again, so the receiver sees the sender's public address, as on EC2.
+// address leaves the VPC and enters it again, so the receiver sees the sender's public address, as on EC2.
 func (n *namespaceBuilder) natTable() Table {
 	t := Table{Name: "nat", Family: n.family, Chains: []Chain{
 		{Name: "PREROUTING", Policy: "ACCEPT", Rules: []string{"-i gw -j " + chainInbound}},
@@ -395,7 +395,7 @@ func (n *namespaceBuilder) usesOverlay() bool {
 }
 
 // knownGroups returns the IDs of the interface's security groups, sorted, without duplicates and without groups that
-// the VPCNamespace's input does not define.
+// the VPC's input does not define.
 func (n *namespaceBuilder) knownGroups(i Interface) []string {
 	return slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(i.Groups))), func(g string) bool {
 		return !n.definedGroups[g]

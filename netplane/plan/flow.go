@@ -7,7 +7,7 @@ import (
 	"sync"
 )
 
-// Flow is one connection as the security groups see it. For an interface of the VPCNamespace, Src or Dst is its private address,
+// Flow is one connection as the security groups see it. For an interface of the VPC, Src or Dst is its private address,
 // even if the connection uses a public one.
 type Flow struct {
 	Protocol           int
@@ -43,13 +43,13 @@ func allow(format string, args ...any) Verdict { return Verdict{true, fmt.Sprint
 // those for every packet, so a connection that they deny stops without further action.
 func Allows(v VPC, f Flow) Verdict { return Evaluator(v)(f) }
 
-// Evaluator returns a function that works like Allows. It prepares the VPCNamespace only once, so it is faster for many flows.
+// Evaluator returns a function that works like Allows. It prepares the VPC only once, so it is faster for many flows.
 func Evaluator(v VPC) func(Flow) Verdict {
 	of := evaluatorsFor(v)
 	return func(f Flow) Verdict { return of(f).allows() }
 }
 
-// newEvaluator returns an evaluator without a flow. view is a VPCNamespace that VPCNamespace.view has reduced to one IP family.
+// newEvaluator returns an evaluator without a flow. view is a VPC that VPC.view has reduced to one IP family.
 func newEvaluator(view VPC) evaluator {
 	return evaluator{vpc: view, members: view.groupMembers(), delegated: view.groupPrefixes(), middleboxes: view.hasMiddleboxes()}
 }
@@ -118,8 +118,8 @@ func (j evaluator) allows() Verdict {
 	return j.ingress(dst, dstHere)
 }
 
-// followRoute evaluates a flow from src whose route leads to h, such as a gateway, an interface or a peered VPCNamespace,
-// instead of directly to its destination in the VPCNamespace.
+// followRoute evaluates a flow from src whose route leads to h, such as a gateway, an interface or a peered VPC,
+// instead of directly to its destination in the VPC.
 func (j evaluator) followRoute(h Hop, src Interface) Verdict {
 	f := j.flow
 	if f.NATSrc.IsValid() && h.Kind != HopInternet {
@@ -166,12 +166,12 @@ func (j evaluator) followRoute(h Hop, src Interface) Verdict {
 	return deny("the route table has no route to %s", f.Dst)
 }
 
-// evaluator decides whether the security groups and routes of a VPCNamespace allow one flow.
+// evaluator decides whether the security groups and routes of a VPC allow one flow.
 type evaluator struct {
 	vpc         VPC
 	members     map[string][]netip.Addr   // the addresses in each security group
 	delegated   map[string][]netip.Prefix // the IPv6 prefixes of each security group's interfaces
-	middleboxes bool                      // the VPCNamespace has a NAT gateway, or a guest that forwards packets for others
+	middleboxes bool                      // the VPC has a NAT gateway, or a guest that forwards packets for others
 	flow        Flow
 	removed     *RemovedRuleEvaluator // if set, rules that were removed from the security groups can allow the flow too
 }
@@ -190,7 +190,7 @@ func (j evaluator) isRemote(a netip.Addr) bool {
 	return slices.ContainsFunc(j.vpc.Remotes, func(r Remote) bool { return r.hasAddress(a) })
 }
 
-// isService reports whether the flow's destination is the VPCNamespace's router or one of its services, to which security groups
+// isService reports whether the flow's destination is the VPC's router or one of its services, to which security groups
 // do not apply.
 func (j evaluator) isService() bool {
 	d := j.flow.Dst
@@ -234,7 +234,7 @@ func (j evaluator) egress(src Interface, here bool) (bool, string) {
 		return false, fmt.Sprintf("no egress rule of %s allows it", src.ID)
 	case j.isRemote(j.flow.Src):
 		return true, "the source's host checked egress"
-	case j.vpc.contains(j.flow.Src): // the address is in the VPCNamespace, but no known interface has it
+	case j.vpc.contains(j.flow.Src): // the address is in the VPC, but no known interface has it
 	case j.fromOutside():
 		return true, "from outside, to a public address"
 	default:
@@ -303,8 +303,8 @@ func (j evaluator) allowingRule(i Interface, peer netip.Addr, ingress bool) stri
 	return ""
 }
 
-// reachesRuleGroup reports whether a rule applies in the interface's subnet. A rule that names a group of a peered VPCNamespace
-// applies only if the subnet has a route to that VPCNamespace.
+// reachesRuleGroup reports whether a rule applies in the interface's subnet. A rule that names a group of a peered VPC
+// applies only if the subnet has a route to that VPC.
 func (j evaluator) reachesRuleGroup(r Rule, i Interface) bool {
 	p, other := j.vpc.peerOfGroup(r.Group)
 	s, _ := j.vpc.subnet(i.SubnetID)

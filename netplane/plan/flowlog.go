@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// RejectLogGroup is the number of the NFLOG group, a channel from which Mica reads a VPCNamespace's dropped packets for its flow
+// RejectLogGroup is the number of the NFLOG group, a channel from which Mica reads a VPC's dropped packets for its flow
 // logs. NFLOG is the iptables action that copies packets to a program.
 const RejectLogGroup = 5
 

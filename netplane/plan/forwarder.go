@@ -22,7 +22,7 @@ const (
 	chainReturned  = "returned"  // filter table: applies network ACLs to replies on their way to a node
 )
 
-// mark returns the node's connection mark. It is the node's address as a number, so it is unique in the VPCNamespace and the
+// mark returns the node's connection mark. It is the node's address as a number, so it is unique in the VPC and the
 // same on all hosts.
 func (f Forwarder) mark() uint32 { return binary.BigEndian.Uint32(f.PrivateIP.AsSlice()) }
 
@@ -45,7 +45,7 @@ func (f Forwarder) tunnelMAC() net.HardwareAddr {
 	return append(net.HardwareAddr{0x0e, 0}, f.PrivateIP.AsSlice()...)
 }
 
-// buildForwarders adds to the VPCNamespace's IPv4 firewall the rules for the load balancer nodes that keep their clients'
+// buildForwarders adds to the VPC's IPv4 firewall the rules for the load balancer nodes that keep their clients'
 // addresses.
 func (n *namespaceBuilder) buildForwarders() {
 	var all []Forwarder

@@ -7,12 +7,12 @@ import (
 	"slices"
 )
 
-// This file plans IPv6 on "gw", the link between a VPCNamespace's namespace and the host, which leads to the networks outside
+// This file plans IPv6 on "gw", the link between a VPC's namespace and the host, which leads to the networks outside
 // the cloud. A subnet reaches them by a route to the internet gateway, or to the egress-only gateway, which allows only
 // outgoing connections. In routed mode, guests' addresses appear outside unchanged. In LAN mode, they are translated to
 // addresses of the host's LAN.
 //
-// The namespaceBuilder's methods here work on the IPv6-only copy of the VPCNamespace from VPCNamespace.view, in which InternetGateway is
+// The namespaceBuilder's methods here work on the IPv6-only copy of the VPC from VPC.view, in which InternetGateway is
 // always false.
 
 // chainGateway is the ip6tables chain that admits a new connection from outside only if the subnet routes its replies
@@ -23,16 +23,16 @@ const chainGateway = "gateway"
 // MACs of the link's ends.
 var (
 	hostNextHop6 = netip.MustParseAddr("fe80::a9fe:1") // stands for the host's end
-	vpcNextHop6  = netip.MustParseAddr("fe80::a9fe:2") // stands for the VPCNamespace's end
+	vpcNextHop6  = netip.MustParseAddr("fe80::a9fe:2") // stands for the VPC's end
 )
 
-// gateway6 describes a VPCNamespace's IPv6 access to the outside. It is zero if the link to the host carries no IPv6.
+// gateway6 describes a VPC's IPv6 access to the outside. It is zero if the link to the host carries no IPv6.
 type gateway6 struct {
 	Outside6      // the host's settings for IPv6 to the outside
-	internet bool // the VPCNamespace has an internet gateway
+	internet bool // the VPC has an internet gateway
 }
 
-// withGateway6 returns the VPCNamespace with gateway6 filled in. The field stays zero unless a subnet has an IPv6 route to a
+// withGateway6 returns the VPC with gateway6 filled in. The field stays zero unless a subnet has an IPv6 route to a
 // gateway.
 func (v VPC) withGateway6(o Outside6) VPC {
 	v.gateway6 = gateway6{o, v.InternetGateway}
@@ -156,7 +156,7 @@ func (n *namespaceBuilder) gatewayForward6() (out []string) {
 		return []string{"-o gw -j DROP"}
 	}
 
-	// Packets for the VPCNamespace's own addresses must not leave it, even if no subnet contains the address.
+	// Packets for the VPC's own addresses must not leave it, even if no subnet contains the address.
 	for _, c := range n.vpc.CIDRs {
 		out = append(out, fmt.Sprintf("-d %s -o gw -j DROP", c.Masked()))
 	}
@@ -208,7 +208,7 @@ func (n *namespaceBuilder) gatewayChains6() []Chain {
 }
 
 // buildGateway6 adds the gateway's IPv6 routes, neighbour entries, NAT rules and the set of addresses with outside
-// access to the plans of the VPCNamespace and of the host (root). It must run after the rest of the namespace is planned.
+// access to the plans of the VPC and of the host (root). It must run after the rest of the namespace is planned.
 func (n *namespaceBuilder) buildGateway6(root *HostNamespace) {
 	if !n.vpc.gateway6.enabled() {
 		return

@@ -55,7 +55,7 @@ func swapped(m map[int]int, n int) int {
 	return n
 }
 
-// genIPv6 makes a drawn VPCNamespace dual-stack, with its own IPv6 rules and routes.
+// genIPv6 makes a drawn VPC dual-stack, with its own IPv6 rules and routes.
 func genIPv6(t *rapid.T, v *plan.VPC) {
 	v.CIDRs6 = []netip.Prefix{sixBlock(v.CIDRs[0])}
 	for n := range v.Subnets {

@@ -10,7 +10,7 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// genVPC draws a valid VPCNamespace, whose rules may be invalid.
+// genVPC draws a valid VPC, whose rules may be invalid.
 func genVPC(t *rapid.T) plan.VPC {
 	v := plan.VPC{
 		ID: "vpc-0000000000000000a", CIDRs: []netip.Prefix{netip.MustParsePrefix("10.0.0.0/16")},
@@ -85,7 +85,7 @@ const (
 
 var peerCIDR = netip.MustParsePrefix("10.1.0.0/16")
 
-// host returns a host with the VPCNamespace and its possible peer.
+// host returns a host with the VPC and its possible peer.
 func host(v plan.VPC) plan.Host {
 	peer := plan.VPC{ID: "vpc-0000000000000000b", CIDRs: []netip.Prefix{peerCIDR}, Peerings: []plan.Peering{{ID: peeringID, VPC: v.ID, CIDRs: v.CIDRs}}}
 	return plan.Host{Underlay: underlay, VPCs: []plan.VPC{v, peer}}
@@ -137,7 +137,7 @@ func genRule(t *rapid.T) plan.Rule {
 	return r
 }
 
-// genFlow draws a new connection between ends that the VPCNamespace may know.
+// genFlow draws a new connection between ends that the VPC may know.
 func genFlow(t *rapid.T, v plan.VPC) plan.Flow {
 	ends := []netip.Addr{
 		netip.MustParseAddr("192.88.99.5"), netip.MustParseAddr("10.0.0.99"), netip.MustParseAddr("10.0.1.99"),

@@ -64,7 +64,7 @@ type Host struct {
 	VPCs         []VPC // the VPCs that the host takes part in
 }
 
-// VPCNamespace is the part of a VPCNamespace that this host needs to know.
+// VPC is the part of a VPC that this host needs to know.
 type VPC struct {
 	ID         string         // vpc-...
 	Account    string         // the owner; used only to limit each account's open connections
@@ -79,26 +79,26 @@ type VPC struct {
 	ACLs            []ACL         // the subnets' network ACLs; a missing ACL allows everything
 	Peerings        []Peering     // active connections to other VPCs
 	Forwarders      []Forwarder   // load balancer nodes, on any host, whose targets see the clients' addresses
-	ServiceLinks    []ServiceLink // the PrivateLink connections from this VPCNamespace's endpoints on this host to services
+	ServiceLinks    []ServiceLink // the PrivateLink connections from this VPC's endpoints on this host to services
 	InternetGateway bool          // an internet gateway is attached; it translates between private and public addresses
 	LogFlows        bool          // count accepted traffic and log dropped packets, for flow logs
-	DNS             bool          // the DNS resolver answers, at the VPCNamespace's first address + 2 and at 169.254.169.253
+	DNS             bool          // the DNS resolver answers, at the VPC's first address + 2 and at 169.254.169.253
 
 	gateway6 gateway6 // the IPv6 gateway's settings; derived by Build
 	// skippedMiddleboxes are the router guests and NAT gateways on other hosts that validation removed from Remotes.
-	// Some firewall rules exist only if the VPCNamespace has such an interface. Counting the removed ones too keeps those rules
+	// Some firewall rules exist only if the VPC has such an interface. Counting the removed ones too keeps those rules
 	// the same, whichever interfaces are skipped.
 	skippedMiddleboxes []Remote
 }
 
-// Subnet is a subnet of a VPCNamespace.
+// Subnet is a subnet of a VPC.
 type Subnet struct {
 	ID     string       // subnet-...
 	CIDR   netip.Prefix // its IPv4 block; an IPv6-only subnet has a link-local one
 	CIDR6  netip.Prefix // its IPv6 block; invalid when it has none
 	Router netip.Addr   // the guests' default gateway; if invalid, the subnet's first usable address
 	Zone   string       // the availability zone; used only to count data transfer
-	// Routes are the entries of the subnet's route table, except for the implicit routes to the VPCNamespace's own blocks.
+	// Routes are the entries of the subnet's route table, except for the implicit routes to the VPC's own blocks.
 	// Public addresses work only if a route leads to the internet gateway.
 	Routes []SubnetRoute
 	ACL    string // the ID of its network ACL, acl-...
@@ -133,7 +133,7 @@ type Interface struct {
 	// Balancer marks one of a load balancer's interfaces (a node), which accepts connections on all ports. It requires
 	// Connect.
 	Balancer bool
-	// DenyInternet6 makes a load balancer node accept IPv6 connections only from its VPCNamespace and from peered VPCs.
+	// DenyInternet6 makes a load balancer node accept IPv6 connections only from its VPC and from peered VPCs.
 	DenyInternet6 bool
 	// VPCEndpoint marks an interface through which guests reach the cloud's APIs, on port 443. It requires Connect.
 	VPCEndpoint bool
@@ -142,7 +142,7 @@ type Interface struct {
 	// ClientVPN is set if a VPN server runs behind the interface. It requires Connect.
 	ClientVPN *ClientVPN
 
-	privateIP4 netip.Addr // the primary IPv4 address, in the IPv6-only copy that VPCNamespace.view makes without PrivateIP
+	privateIP4 netip.Addr // the primary IPv4 address, in the IPv6-only copy that VPC.view makes without PrivateIP
 }
 
 // ClientVPN is the server of a Client VPN endpoint.
@@ -164,16 +164,16 @@ type PrivateAddress struct{ IP, Public netip.Addr }
 
 // Addresses are all IPv4 addresses of the interface, the primary one first.
 func (i Interface) Addresses() []PrivateAddress {
-	if !i.PrivateIP.IsValid() { // in the IPv6 copy that VPCNamespace.view makes
+	if !i.PrivateIP.IsValid() { // in the IPv6 copy that VPC.view makes
 		return slices.Clone(i.Secondary)
 	}
 	return append([]PrivateAddress{{i.PrivateIP, i.PublicIP}}, i.Secondary...)
 }
 
-// primary returns the interface's primary IPv4 address, even in the IPv6 copy that VPCNamespace.view makes.
+// primary returns the interface's primary IPv4 address, even in the IPv6 copy that VPC.view makes.
 func (i Interface) primary() netip.Addr { return cmp.Or(i.PrivateIP, i.privateIP4) }
 
-// ownPrefixes returns the interface's addresses as single-address prefixes. In the IPv6 copy that VPCNamespace.view makes, it
+// ownPrefixes returns the interface's addresses as single-address prefixes. In the IPv6 copy that VPC.view makes, it
 // adds Prefixes6.
 func (i Interface) ownPrefixes() (out []netip.Prefix) {
 	for _, a := range i.Addresses() {
@@ -193,10 +193,10 @@ type SubnetRoute struct {
 	Target string
 }
 
-// TargetInternet is the route target that stands for the VPCNamespace's internet gateway.
+// TargetInternet is the route target that stands for the VPC's internet gateway.
 const TargetInternet = "igw"
 
-// TargetEgressOnly is the route target that stands for the VPCNamespace's egress-only internet gateway, which passes only IPv6
+// TargetEgressOnly is the route target that stands for the VPC's egress-only internet gateway, which passes only IPv6
 // connections that guests open.
 const TargetEgressOnly = "eigw"
 
@@ -205,10 +205,10 @@ func ToInternet() SubnetRoute {
 	return SubnetRoute{netip.PrefixFrom(netip.IPv4Unspecified(), 0), TargetInternet}
 }
 
-// Peering joins the VPCNamespace to another one.
+// Peering joins the VPC to another one.
 type Peering struct {
 	ID    string         // pcx-...
-	VPC   string         // the peer VPCNamespace's ID
+	VPC   string         // the peer VPC's ID
 	CIDRs []netip.Prefix // the peer's IPv4 and IPv6 blocks
 }
 
@@ -260,7 +260,7 @@ type Group struct {
 	Members []netip.Addr
 	// Prefixes6 are the IPv6 prefixes that are assigned to the group's interfaces, on all hosts.
 	Prefixes6 []netip.Prefix
-	// VPCNamespace is the ID of the peered VPCNamespace that owns the group, or empty for a group of this VPCNamespace. A peered VPCNamespace's group has
+	// VPC is the ID of the peered VPC that owns the group, or empty for a group of this VPC. A peered VPC's group has
 	// members but no rules here.
 	VPC string
 }

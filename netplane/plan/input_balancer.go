@@ -11,10 +11,10 @@ type Forwarder struct {
 	Groups    []string // security groups; an ingress rule that names one of them admits the forwarded traffic
 }
 
-// ServiceLink is a PrivateLink connection (ADR 207). It joins an endpoint, which is an interface in the client's VPCNamespace,
+// ServiceLink is a PrivateLink connection (ADR 207). It joins an endpoint, which is an interface in the client's VPC,
 // to a node of the load balancer that provides the service. Both are on this host, usually in different VPCs.
 type ServiceLink struct {
-	Endpoint string // the endpoint's interface ID, in the VPCNamespace that lists the link
+	Endpoint string // the endpoint's interface ID, in the VPC that lists the link
 	Node     string // the load balancer node's interface ID
 	// Address is the load balancer's address on the link. It is link-local, and unique among the links of Node.
 	Address netip.Addr

@@ -21,7 +21,7 @@ var (
 	DHCPServers6 = netip.MustParseAddr("ff02::1:2")
 
 	linkLocal6 = netip.MustParsePrefix("fe80::/10")
-	// peerNextHop6 is the next hop of IPv6 routes to a peered VPCNamespace. No device has this address.
+	// peerNextHop6 is the next hop of IPv6 routes to a peered VPC. No device has this address.
 	peerNextHop6 = netip.MustParseAddr("fe80::3")
 )
 
@@ -64,7 +64,7 @@ func linkLocalOf(mac net.HardwareAddr) netip.Addr {
 	return netip.AddrFrom16([16]byte{0xfe, 0x80, 8: mac[0] ^ 2, mac[1], mac[2], 0xff, 0xfe, mac[3], mac[4], mac[5]})
 }
 
-// buildIPv6 runs a second builder over the VPCNamespace's IPv6 addresses and rules, and adds the result to the namespace. IPv6
+// buildIPv6 runs a second builder over the VPC's IPv6 addresses and rules, and adds the result to the namespace. IPv6
 // uses the devices that were planned for IPv4. root gets the host's side of the internet gateway.
 func (n *namespaceBuilder) buildIPv6(root *HostNamespace) {
 	six := &namespaceBuilder{
@@ -161,7 +161,7 @@ func (n *namespaceBuilder) sets6() []Set {
 }
 
 // groupPrefixes returns the delegated IPv6 prefixes in each security group, by group ID. It finds none in the IPv4 copy
-// that VPCNamespace.view makes.
+// that VPC.view makes.
 func (v VPC) groupPrefixes() map[string][]netip.Prefix {
 	out := map[string][]netip.Prefix{}
 	for _, i := range v.Interfaces {
@@ -191,7 +191,7 @@ func (v VPC) groupPrefixes() map[string][]netip.Prefix {
 // isDelegated reports whether p has the form of a delegated prefix.
 func isDelegated(p netip.Prefix) bool { return p.Bits() == DelegatedBits && p == p.Masked() }
 
-// guard6 returns the VPCNamespace's Guard6, from its subnets, local interfaces and routes.
+// guard6 returns the VPC's Guard6, from its subnets, local interfaces and routes.
 func (n *namespaceBuilder) guard6() *Guard6 {
 	g := &Guard6{TapPrefix: n.tapPrefix, RouterMAC: n.routerHardwareAddr}
 	for _, s := range n.vpc.Subnets {
@@ -246,7 +246,7 @@ func (n *namespaceBuilder) buildAddresses6() {
 
 // buildNeighbours6 adds the neighbour (address to MAC) entries of all interfaces, and the routes to their delegated
 // prefixes. Those routes are only in the main routing table, to which each subnet's own table passes lookups for
-// destinations in the VPCNamespace.
+// destinations in the VPC.
 func (n *namespaceBuilder) buildNeighbours6() {
 	routers := n.vpc.routeTargets()
 	add := func(id, bridge string, mac net.HardwareAddr, addrs []netip.Addr, prefixes []netip.Prefix) {
@@ -318,7 +318,7 @@ func (n *namespaceBuilder) rawTable6() Table {
 }
 
 // withIPv6 gives the namespace of a load balancer or an endpoint the IPv6 addresses of its interface i, and an IPv6
-// firewall. v is the interface's VPCNamespace.
+// firewall. v is the interface's VPC.
 func (b ServiceNamespace) withIPv6(v VPC, i Interface) ServiceNamespace {
 	if i.NAT || len(i.IPv6) == 0 {
 		return b
@@ -328,7 +328,7 @@ func (b ServiceNamespace) withIPv6(v VPC, i Interface) ServiceNamespace {
 	b.IPv6 = i.IPv6
 
 	input := []string{"-i lo -j ACCEPT", "-m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT"}
-	switch { // security groups are checked in the VPCNamespace's namespace
+	switch { // security groups are checked in the VPC's namespace
 	case i.Balancer && i.DenyInternet6:
 		inside := slices.Clone(v.CIDRs6)
 		for _, p := range v.Peerings {
@@ -351,7 +351,7 @@ func (b ServiceNamespace) withIPv6(v VPC, i Interface) ServiceNamespace {
 	return b
 }
 
-// Network returns the addresses, routes and neighbour entries of the service's link to its VPCNamespace.
+// Network returns the addresses, routes and neighbour entries of the service's link to its VPC.
 func (b ServiceNamespace) Network() Namespace {
 	n := Namespace{Name: b.Name, Addresses: []Address{{b.Link.Name, b.Address}}, Routes: []Route{b.Route}, Neighbours: []Neighbour{b.Router}}
 	for _, a := range b.IPv6 {

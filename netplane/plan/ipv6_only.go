@@ -3,8 +3,8 @@ package plan
 import "net/netip"
 
 // ipv6Only reports whether the subnet is IPv6-only. Such a subnet still has a link-local IPv4 block, through which its
-// guests reach services such as metadata (ADR 210). All IPv6-only subnets of a VPCNamespace share that block. The result is
-// false in the IPv6 copy that VPCNamespace.view makes.
+// guests reach services such as metadata (ADR 210). All IPv6-only subnets of a VPC share that block. The result is
+// false in the IPv6 copy that VPC.view makes.
 func (s Subnet) ipv6Only() bool { return linkLocal.Contains(s.CIDR.Addr()) }
 
 // routerAddress returns the IPv4 address of the subnet's bridge. It is a /32 in an IPv6-only subnet, because a shorter

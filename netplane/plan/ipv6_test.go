@@ -59,7 +59,7 @@ func mustBuild(t *testing.T, h plan.Host) plan.Desired {
 	return d
 }
 
-// IPv6 routes, ACL entries, list entries and addresses have no effect until the VPCNamespace has a block.
+// IPv6 routes, ACL entries, list entries and addresses have no effect until the VPC has a block.
 func TestIPv6InputWithoutABlockChangesNothing(t *testing.T) {
 	h := shop()
 	v := &h.VPCs[0]

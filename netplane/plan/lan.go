@@ -9,7 +9,7 @@ import (
 	"strings"
 )
 
-// LANInterface is a local network interface, which connects a guest directly to a physical LAN instead of a VPCNamespace.
+// LANInterface is a local network interface, which connects a guest directly to a physical LAN instead of a VPC.
 type LANInterface struct {
 	ID  string // eni-...
 	MAC net.HardwareAddr

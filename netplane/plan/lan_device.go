@@ -88,7 +88,7 @@ func (l LAN) Check(links HostLinks) (needsVLAN bool, err error) {
 
 // UnderlayWarning describes how guests on the LAN could send frames into the underlay, the network that carries the
 // tunnels between hosts. underlay is the host's address there. The result is "" if the host's devices show no such
-// path. Tunnels trust source addresses, so such a guest could inject packets into any VPCNamespace.
+// path. Tunnels trust source addresses, so such a guest could inject packets into any VPC.
 func (l LAN) UnderlayWarning(links HostLinks, underlay netip.Addr) string {
 	device, needsVLAN, err := l.resolve(links)
 	carrier, found := links.find(func(x HostLink) bool {

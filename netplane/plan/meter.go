@@ -9,7 +9,7 @@ import (
 	"strings"
 )
 
-// Meter describes the data transfer that a VPCNamespace's namespace counts for usage reports: traffic between availability zones
+// Meter describes the data transfer that a VPC's namespace counts for usage reports: traffic between availability zones
 // and through NAT gateways. Traffic through the internet gateway is counted too, but its device has a fixed name and so
 // needs no field here.
 type Meter struct {
@@ -18,13 +18,13 @@ type Meter struct {
 	NATGatewayMACs []net.HardwareAddr  // the MACs of the NAT gateways on this host
 }
 
-// MeteredPeer is a subnet of a peered VPCNamespace.
+// MeteredPeer is a subnet of a peered VPC.
 type MeteredPeer struct {
-	Link, Zone string       // the device that leads to that VPCNamespace, and the subnet's availability zone
+	Link, Zone string       // the device that leads to that VPC, and the subnet's availability zone
 	Block      netip.Prefix // the subnet's IPv4 or IPv6 block
 }
 
-// meter returns the VPCNamespace's Meter.
+// meter returns the VPC's Meter.
 func (n *namespaceBuilder) meter() Meter {
 	m := Meter{Zones: map[string][]string{}}
 	for _, s := range n.vpc.Subnets {

@@ -21,7 +21,7 @@ type MirrorSession struct {
 	VNI       int              // the VXLAN network identifier of the copies
 	Target    netip.Addr       // receives the copies; invalid if it no longer exists, and nothing is copied then
 	TargetMAC net.HardwareAddr // nil if the target is in another subnet
-	DNS       bool             // Rules also apply to traffic with the VPCNamespace's DNS resolver, which is otherwise never copied
+	DNS       bool             // Rules also apply to traffic with the VPC's DNS resolver, which is otherwise never copied
 	Rules     []MirrorRule     // in order; a packet that matches no rule is not copied
 }
 
@@ -36,20 +36,20 @@ type MirrorRule struct {
 
 // Mirror is the kernel state for one interface's traffic mirroring. Filters on the guest's tap device copy packets to a
 // VXLAN device for each session. These devices send from a separate namespace that has the interface's address, and
-// their packets are injected at the tap. The VPCNamespace therefore treats the copies as the guest's own packets, and applies
+// their packets are injected at the tap. The VPC therefore treats the copies as the guest's own packets, and applies
 // routes, ACLs and the target's security groups.
 type Mirror struct {
 	Namespace string       // the name of the namespace that sends the copies
-	Link      string       // the veth in the VPCNamespace's namespace that leads to Namespace
+	Link      string       // the veth in the VPC's namespace that leads to Namespace
 	Source    netip.Addr   // the interface's private address
-	Resolver  netip.Addr   // the address of the VPCNamespace's DNS resolver
+	Resolver  netip.Addr   // the address of the VPC's DNS resolver
 	Copies    []MirrorCopy // one for each session, in order
 }
 
 // MirrorCopy is a MirrorSession with the device and next hop that carry its copies.
 type MirrorCopy struct {
 	MirrorSession
-	Link    string           // its VXLAN device, in the VPCNamespace's namespace
+	Link    string           // its VXLAN device, in the VPC's namespace
 	NextHop net.HardwareAddr // the MAC of the target or of the router
 }
 

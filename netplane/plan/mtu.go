@@ -8,7 +8,7 @@ import (
 const (
 	// ethernetMTU is the MTU of a guest that ignores the one in its DHCP lease, as Windows does.
 	ethernetMTU = 1500
-	// JumboMTU is the largest MTU that EC2 allows within a VPCNamespace.
+	// JumboMTU is the largest MTU that EC2 allows within a VPC.
 	JumboMTU = 9001
 	// TunnelOverhead is the number of bytes that VXLAN adds to a guest's packet.
 	TunnelOverhead = 50
@@ -28,7 +28,7 @@ func (h Host) subnetMTU() int {
 	return max(h.MTU, ethernetMTU)
 }
 
-// pathMTU returns the size of the largest packet that reaches any interface of a VPCNamespace, or of a peered VPCNamespace, without
+// pathMTU returns the size of the largest packet that reaches any interface of a VPC, or of a peered VPC, without
 // fragmentation.
 func (h Host) pathMTU() int {
 	if h.allowsJumboFrames() {
@@ -37,7 +37,7 @@ func (h Host) pathMTU() int {
 	return h.MTU
 }
 
-// packetTooBigRules returns the ebtables rules that let a tunnel device's ICMP errors reach the VPCNamespace's router. If a
+// packetTooBigRules returns the ebtables rules that let a tunnel device's ICMP errors reach the VPC's router. If a
 // packet is too large and must not be fragmented, the device sends an error to the packet's source MAC. For a routed
 // packet, that is the router's MAC, to which a tunnel may not normally send. This exception is safe, because iptables
 // forwards only errors about known connections.

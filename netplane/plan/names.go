@@ -32,10 +32,10 @@ func shortPrefix(prefix string) string {
 	return "m" + hex.EncodeToString(sum[:])[:4]
 }
 
-// NamespaceName returns the name of a VPCNamespace's network namespace.
+// NamespaceName returns the name of a VPC's network namespace.
 func NamespaceName(prefix, vpcID string) string { return prefixOrDefault(prefix) + "-" + vpcID }
 
-// BridgeName returns the name of a subnet's bridge, inside the VPCNamespace's namespace.
+// BridgeName returns the name of a subnet's bridge, inside the VPC's namespace.
 func BridgeName(subnetID string) string { return "br-" + idSuffix(subnetID, 11) }
 
 // TunnelName returns the name of the VXLAN device that connects a subnet's bridge to other hosts.
@@ -51,7 +51,7 @@ func TapNamePrefix(prefix string) string { return shortPrefix(prefixOrDefault(pr
 // GatewayNamePrefix returns the beginning that all results of GatewayName share.
 func GatewayNamePrefix(prefix string) string { return shortPrefix(prefixOrDefault(prefix)) + "-" }
 
-// GatewayName returns the name of the host's end of the veth pair (a virtual cable) between the host and a VPCNamespace's
+// GatewayName returns the name of the host's end of the veth pair (a virtual cable) between the host and a VPC's
 // namespace.
 func GatewayName(prefix, vpcID string) string {
 	return GatewayNamePrefix(prefix) + idSuffix(vpcID, 9)

@@ -16,8 +16,8 @@ const (
 	setRemote = "remote" // private addresses of interfaces on other hosts
 )
 
-// build plans the VPCNamespace's namespace in n.out, and adds the host's end of the internet gateway to root, the plan of the
-// host's own namespace. It plans IPv4 first, and then IPv6 if the VPCNamespace has an IPv6 block.
+// build plans the VPC's namespace in n.out, and adds the host's end of the internet gateway to root, the plan of the
+// host's own namespace. It plans IPv4 first, and then IPv6 if the VPC has an IPv6 block.
 func (n *namespaceBuilder) build(root *HostNamespace) {
 	whole := n.vpc.withGateway6(n.host.Outside6)
 	n.vpc = whole.view(IPv4)
@@ -93,8 +93,8 @@ func (n *namespaceBuilder) build(root *HostNamespace) {
 // canTunnel reports whether a subnet can have a VXLAN tunnel to other hosts.
 func (n *namespaceBuilder) canTunnel(s Subnet) bool { return s.VNI > 0 && n.host.Underlay.IsValid() }
 
-// buildTunnels gives each subnet a VXLAN device, if the VPCNamespace or a peered VPCNamespace has interfaces on other hosts. Every host
-// runs the VPCNamespace's router, so a packet is routed on the sender's host and then tunnelled within the destination's subnet.
+// buildTunnels gives each subnet a VXLAN device, if the VPC or a peered VPC has interfaces on other hosts. Every host
+// runs the VPC's router, so a packet is routed on the sender's host and then tunnelled within the destination's subnet.
 func (n *namespaceBuilder) buildTunnels() {
 	for _, s := range n.vpc.Subnets {
 		if !n.canTunnel(s) || !n.spansHosts {
@@ -127,11 +127,11 @@ func multiHostVPCs(all []VPC) map[string]bool {
 	return out
 }
 
-// namespaceSysctls returns the kernel settings of a VPCNamespace's namespace, in the order in which they must be written.
+// namespaceSysctls returns the kernel settings of a VPC's namespace, in the order in which they must be written.
 // Writing ip_forward resets other settings, so it comes first.
 func namespaceSysctls() []Sysctl {
 	return []Sysctl{
-		// The namespace is the VPCNamespace's router.
+		// The namespace is the VPC's router.
 		{Path: "net/ipv4/ip_forward", Value: "1"},
 		// Pass bridged IPv4 packets through iptables, so that security groups also apply within a subnet.
 		{Path: "net/bridge/bridge-nf-call-iptables", Value: "1"},
@@ -152,7 +152,7 @@ func namespaceSysctls() []Sysctl {
 		// ebtables and the bridge answer ARP requests. The value 8 stops the IP stack from answering too.
 		{Path: "net/ipv4/conf/all/arp_ignore", Value: "8"},
 		{Path: "net/ipv4/conf/all/arp_announce", Value: "2"},
-		// IPv6 stays off unless the VPCNamespace has an IPv6 block (see withIPv6).
+		// IPv6 stays off unless the VPC has an IPv6 block (see withIPv6).
 		{Path: "net/ipv6/conf/all/disable_ipv6", Value: "1", Optional: true},
 		{Path: "net/ipv6/conf/default/disable_ipv6", Value: "1", Optional: true},
 		// Treat a TCP segment without a conntrack entry as a new connection, so that the server's reset can return.
@@ -311,7 +311,7 @@ func (n *namespaceBuilder) gatewayLink() Link {
 	}
 }
 
-// routerMAC returns the MAC of the VPCNamespace's bridges. It is the same on every host, so a guest's ARP cache stays valid when
+// routerMAC returns the MAC of the VPC's bridges. It is the same on every host, so a guest's ARP cache stays valid when
 // the guest migrates.
 func (n *namespaceBuilder) routerMAC() net.HardwareAddr { return n.routerHardwareAddr }
 

@@ -8,23 +8,23 @@ import (
 )
 
 // ServiceNamespace is a network namespace that is attached to a subnet's bridge in place of a guest. It runs a NAT
-// gateway, a load balancer node, a VPCNamespace or Instance Connect endpoint, a file system's NFS mount target or a VPN server.
+// gateway, a load balancer node, a VPC or Instance Connect endpoint, a file system's NFS mount target or a VPN server.
 //
-// A NAT gateway replaces the source of each packet with its own private address, and sends the packet back to the VPCNamespace's
+// A NAT gateway replaces the source of each packet with its own private address, and sends the packet back to the VPC's
 // router. The internet gateway then translates that address like any other. The namespace has its own connection
-// tracking, so the VPCNamespace sees two separate connections.
+// tracking, so the VPC sees two separate connections.
 type ServiceNamespace struct {
 	Name         string // the namespace's name: <prefix>-eni-...
-	VPCNamespace string // the name of the VPCNamespace's namespace
+	VPCNamespace string // the name of the VPC's namespace
 	Port         string // the device in the subnet's bridge; a veth (virtual cable) joins it to eth0
 	ENI          string // the ID of the service's network interface
 	MTU          int
 	Sysctls      []Sysctl
 	Tables       []Table      // iptables and ip6tables
-	Link         Link         // eth0, the namespace's device in the VPCNamespace
+	Link         Link         // eth0, the namespace's device in the VPC
 	Address      netip.Prefix // the IPv4 address of eth0
-	Route        Route        // the default route, via the VPCNamespace's router
-	Router       Neighbour    // the permanent ARP entry for the VPCNamespace's router
+	Route        Route        // the default route, via the VPC's router
+	Router       Neighbour    // the permanent ARP entry for the VPC's router
 	IPv6         []netip.Addr // the IPv6 addresses of eth0
 	// Relays is set for a load balancer node whose targets see the clients' addresses. Its proxy then connects to the
 	// client's address, from an address in RelayRange that encodes the target. NAT makes the target the destination and
@@ -53,7 +53,7 @@ func (n *namespaceBuilder) serviceNamespace(i Interface) ServiceNamespace {
 	}
 }
 
-// serviceTables returns the firewall inside a ServiceNamespace. Security groups are not part of it, because the VPCNamespace's
+// serviceTables returns the firewall inside a ServiceNamespace. Security groups are not part of it, because the VPC's
 // namespace checks them.
 func serviceTables(i Interface) []Table {
 	// A load balancer node accepts all connections, and forwards only packets that its nat table has directed to a
@@ -66,7 +66,7 @@ func serviceTables(i Interface) []Table {
 		}}}
 	}
 
-	// A VPCNamespace endpoint accepts only HTTPS, and a mount target only NFS.
+	// A VPC endpoint accepts only HTTPS, and a mount target only NFS.
 	if i.VPCEndpoint || i.MountTarget {
 		port := "443"
 		if i.MountTarget {

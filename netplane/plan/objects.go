@@ -17,7 +17,7 @@ type Object struct {
 // Command returns ShowCommand as a command line.
 func (o Object) Command() string { return strings.Join(o.ShowCommand, " ") }
 
-// Objects lists the kernel objects that belong to one interface in the VPCNamespace's namespace n, or to the whole VPCNamespace if eniID
+// Objects lists the kernel objects that belong to one interface in the VPC's namespace n, or to the whole VPC if eniID
 // is empty.
 func (d Desired) Objects(n Namespace, eniID string) []Object {
 	inside := func(args ...string) []string { return append([]string{"ip", "netns", "exec", n.Name}, args...) }

@@ -71,7 +71,7 @@ func translation(n plan.Namespace, chain string, a netip.Addr) netip.Addr {
 	return netip.Addr{}
 }
 
-// TestIPv6OutsideChainsAndModelAgree follows connections through a VPCNamespace's gateway and the host's namespace, and compares
+// TestIPv6OutsideChainsAndModelAgree follows connections through a VPC's gateway and the host's namespace, and compares
 // the result with Allows. Unlike TestChainsAndModelAgree, every connection has one end outside.
 func TestIPv6OutsideChainsAndModelAgree(t *testing.T) {
 	type kind struct {
@@ -139,7 +139,7 @@ func addOpenGateways(t *rapid.T, v *plan.VPC) {
 	}
 }
 
-// passesVPC reports whether the first VPCNamespace forwards a packet that enters it by a link.
+// passesVPC reports whether the first VPC forwards a packet that enters it by a link.
 func passesVPC(t *rapid.T, d plan.Desired, in string, f plan.Flow) bool {
 	n := d.Namespaces[0]
 	p := packet{Flow: f, in: in, dnat: f.NATDst.IsValid()}

@@ -8,13 +8,13 @@ import (
 	"slices"
 )
 
-// peerNextHop is the next hop of routes to a peered VPCNamespace. No device has this address. A permanent neighbour (ARP) entry
+// peerNextHop is the next hop of routes to a peered VPC. No device has this address. A permanent neighbour (ARP) entry
 // maps it to the MAC at the other end of the link between the two VPCs.
 var peerNextHop = netip.MustParseAddr("169.254.0.3")
 
 // The iptables chains for packets from peered VPCs.
 const (
-	chainPeerReturnRoute = "peered" // requires that the destination's subnet has a route back to the sender's VPCNamespace
+	chainPeerReturnRoute = "peered" // requires that the destination's subnet has a route back to the sender's VPC
 	chainPeerAddresses   = "peers"  // admits only packets between the two VPCs' addresses
 )
 
@@ -25,7 +25,7 @@ func PeeringName(id string) string { return "px-" + idSuffix(id, 11) }
 type PeerLink struct {
 	Name string
 	MTU  int
-	Ends [2]PeerEnd // sorted by VPCNamespace ID
+	Ends [2]PeerEnd // sorted by VPC ID
 }
 
 // PeerEnd is one end of a PeerLink.
@@ -41,7 +41,7 @@ func (p PeerLink) String() string {
 }
 
 // checkPeerings removes invalid peerings, such as those between VPCs with overlapping addresses. It also removes,
-// without a warning, a peering whose other VPCNamespace is missing from the host's input. Routes to a removed peering drop their
+// without a warning, a peering whose other VPC is missing from the host's input. Routes to a removed peering drop their
 // packets. local records the device names that are in use in the namespace.
 func (n *namespaceBuilder) checkPeerings(local claims) {
 	var kept []Peering
@@ -83,7 +83,7 @@ func (n *namespaceBuilder) peerNextHop() netip.Addr {
 	return peerNextHop
 }
 
-// peerMAC returns the MAC of a peering's device in the given VPCNamespace.
+// peerMAC returns the MAC of a peering's device in the given VPC.
 func peerMAC(prefix, peering, vpc string) net.HardwareAddr { return derivedMAC(prefix, peering, vpc) }
 
 // peerLinks returns one link for each peering whose two namespaces are in the plan.
@@ -105,7 +105,7 @@ func peerLinks(h Host, namespaces []Namespace) []PeerLink {
 	return out
 }
 
-// peerAddressRules admit a packet from a peering only if it goes from the peered VPCNamespace's addresses to this VPCNamespace's
+// peerAddressRules admit a packet from a peering only if it goes from the peered VPC's addresses to this VPC's
 // addresses. If its destination is on another host, the packet is exempt from connection tracking, because the replies
 // cross the peering on the destination's host and never pass here. That host also checks the destination's security
 // groups.
@@ -125,11 +125,11 @@ func (n *namespaceBuilder) peerAddressRules() []string {
 	return append(out, "-j DROP")
 }
 
-// peerReturnRouteRules admit a packet from a peered VPCNamespace only if the destination's subnet would route the reply to that
-// VPCNamespace. Two peered VPCs may use the same addresses, and this ensures that a subnet accepts each address from only one of
+// peerReturnRouteRules admit a packet from a peered VPC only if the destination's subnet would route the reply to that
+// VPC. Two peered VPCs may use the same addresses, and this ensures that a subnet accepts each address from only one of
 // them.
 func (n *namespaceBuilder) peerReturnRouteRules() []string {
-	// Peering is not transitive: the packet must be for one of this VPCNamespace's subnets.
+	// Peering is not transitive: the packet must be for one of this VPC's subnets.
 	out := []string{"! -o br-+ -j DROP"}
 	for _, s := range n.vpc.Subnets {
 		// Imitate a route lookup for the sender's address: the longest matching prefix decides.
@@ -153,7 +153,7 @@ func (n *namespaceBuilder) peerReturnRouteRules() []string {
 	return append(out, "-j DROP")
 }
 
-// peeringFor returns the peering through which a subnet reaches an address of another VPCNamespace, or false if there is none.
+// peeringFor returns the peering through which a subnet reaches an address of another VPC, or false if there is none.
 func (v VPC) peeringFor(s Subnet, a netip.Addr) (Peering, bool) {
 	h := v.lookupRoute(s, a)
 	i := slices.IndexFunc(v.Peerings, func(p Peering) bool { return p.ID == h.ID })

@@ -15,15 +15,15 @@ import (
 	"strings"
 )
 
-// Addresses inside every VPCNamespace's namespace.
+// Addresses inside every VPC's namespace.
 var (
 	// MetadataAddress is where the instance metadata service listens, on port 80.
 	MetadataAddress = netip.MustParseAddr("169.254.169.254")
-	// DNSAddress is the DNS resolver's link-local address. DNSOf returns its other address, which is inside the VPCNamespace.
+	// DNSAddress is the DNS resolver's link-local address. DNSOf returns its other address, which is inside the VPC.
 	DNSAddress = netip.MustParseAddr("169.254.169.253")
 	// TimeAddress is where the time service listens, on UDP port 123.
 	TimeAddress = netip.MustParseAddr("169.254.169.123")
-	// hostNextHop and vpcNextHop stand for the two ends of the link between the host and a VPCNamespace's namespace. No device
+	// hostNextHop and vpcNextHop stand for the two ends of the link between the host and a VPC's namespace. No device
 	// has these addresses. Routes use them as next hops, and permanent neighbour (ARP) entries supply their MACs.
 	hostNextHop = netip.MustParseAddr("169.254.0.1")
 	vpcNextHop  = netip.MustParseAddr("169.254.0.2")
@@ -32,7 +32,7 @@ var (
 	broadcast = netip.MustParseAddr("255.255.255.255")
 )
 
-// IPv6 addresses inside the namespace of a VPCNamespace that has an IPv6 block.
+// IPv6 addresses inside the namespace of a VPC that has an IPv6 block.
 var (
 	// MetadataAddress6, DNSAddress6 and TimeAddress6 are the IPv6 addresses of the metadata, DNS and time services.
 	// They are on the loopback device.
@@ -44,10 +44,10 @@ var (
 	RouterLinkLocal = netip.MustParseAddr("fe80::1")
 )
 
-// RouterMAC returns the MAC of a VPCNamespace's router. Every bridge of the VPCNamespace has this MAC, on every host.
+// RouterMAC returns the MAC of a VPC's router. Every bridge of the VPC has this MAC, on every host.
 func RouterMAC(vpcID string) net.HardwareAddr { return derivedMAC(vpcID, "router") }
 
-// GatewayLink is the name of the device that connects a VPCNamespace's namespace to the host, and thereby to the internet.
+// GatewayLink is the name of the device that connects a VPC's namespace to the host, and thereby to the internet.
 const GatewayLink = "gw"
 
 // prefixPattern matches the valid values of Host.Prefix.
@@ -64,7 +64,7 @@ func isID(s string) bool {
 		strings.Trim(kind, "abcdefghijklmnopqrstuvwxyz") == "" && strings.Trim(digits, "0123456789abcdef") == ""
 }
 
-// Build computes the desired kernel state of a host. A VPCNamespace with invalid input is left unchanged and reported in
+// Build computes the desired kernel state of a host. A VPC with invalid input is left unchanged and reported in
 // Warnings. An error means that the host cannot be planned at all.
 func Build(h Host) (Desired, error) {
 	h.Prefix = prefixOrDefault(h.Prefix)
@@ -104,7 +104,7 @@ func Build(h Host) (Desired, error) {
 			}
 			d.Host.KeepLinks = append(d.Host.KeepLinks, GatewayName(h.Prefix, v.ID))
 			d.Host.KeepLinks = append(d.Host.KeepLinks, vpnLinks(h.Prefix, v)...)
-			if spans[v.ID] && h.Underlay.IsValid() { // the VPCNamespace's tunnels stay, so the host's firewall must go on protecting them
+			if spans[v.ID] && h.Underlay.IsValid() { // the VPC's tunnels stay, so the host's firewall must go on protecting them
 				for _, s := range v.Subnets {
 					vnis = append(vnis, s.VNI)
 				}
@@ -137,7 +137,7 @@ func Build(h Host) (Desired, error) {
 	return d, nil
 }
 
-// DNSOf returns the DNS resolver's address in a VPCNamespace. As on EC2, it is the VPCNamespace's first address plus 2.
+// DNSOf returns the DNS resolver's address in a VPC. As on EC2, it is the VPC's first address plus 2.
 func DNSOf(v VPC) netip.Addr {
 	if len(v.CIDRs) == 0 {
 		return netip.Addr{}
@@ -186,7 +186,7 @@ func (c claims) takeAll(what string, list []netip.Addr, by string) error {
 	return nil
 }
 
-// namespaceBuilder plans the namespace of one VPCNamespace, for one IP family.
+// namespaceBuilder plans the namespace of one VPC, for one IP family.
 type namespaceBuilder struct {
 	host       Host
 	family     Family
@@ -195,11 +195,11 @@ type namespaceBuilder struct {
 	members    map[string][]netip.Addr // the sorted addresses in each security group
 	services   []ServiceNamespace      // the planned namespaces of NAT gateways, load balancers and endpoints
 	warnings   []string
-	spansHosts bool // the VPCNamespace or a peered VPCNamespace has interfaces on other hosts
+	spansHosts bool // the VPC or a peered VPC has interfaces on other hosts
 
 	// These values are cached, because they are needed for every interface.
 	tapPrefix           string           // the names of all taps begin with this
-	routerHardwareAddr  net.HardwareAddr // the MAC of the VPCNamespace's router
+	routerHardwareAddr  net.HardwareAddr // the MAC of the VPC's router
 	uncheckedInterfaces []Interface      // the local interfaces that may use others' addresses (no SourceDestCheck)
 	realmOf             map[string]int   // by ID of an unchecked interface, the tag (realm) on the routes to it
 	definedGroups       map[string]bool  // the security groups that the input defines
@@ -279,7 +279,7 @@ func (v VPC) publicAddresses(i Interface) []PrivateAddress {
 	return slices.DeleteFunc(i.Addresses(), func(a PrivateAddress) bool { return !a.Public.IsValid() })
 }
 
-// publicOf returns the address under which a private address of the interface appears outside the VPCNamespace, or false if
+// publicOf returns the address under which a private address of the interface appears outside the VPC, or false if
 // there is none.
 func (v VPC) publicOf(i Interface, private netip.Addr) (netip.Addr, bool) {
 	for _, a := range v.publicAddresses(i) {
@@ -297,7 +297,7 @@ func (v VPC) publicOf(i Interface, private netip.Addr) (netip.Addr, bool) {
 }
 
 // groupMembers returns the sorted addresses in each security group. It combines the members that the input lists with
-// the interfaces on this host, and drops addresses outside the group's VPCNamespace.
+// the interfaces on this host, and drops addresses outside the group's VPC.
 func (v VPC) groupMembers() map[string][]netip.Addr {
 	m, in, family := map[string][]netip.Addr{}, v.groupBlocks(), v.family()
 	for _, g := range v.Groups {
@@ -333,7 +333,7 @@ func (v VPC) groupMembers() map[string][]netip.Addr {
 	return m
 }
 
-// groupBlocks returns, for each security group, the CIDR blocks of the VPCNamespace that owns the group.
+// groupBlocks returns, for each security group, the CIDR blocks of the VPC that owns the group.
 func (v VPC) groupBlocks() map[string][]netip.Prefix {
 	in := map[string][]netip.Prefix{}
 	for _, g := range v.Groups {
@@ -346,8 +346,8 @@ func (v VPC) groupBlocks() map[string][]netip.Prefix {
 	return in
 }
 
-// routedToOtherPeer reports whether member, an address in a peered VPCNamespace's security group, may also belong to someone
-// else. Two peered VPCs can use the same addresses. So if a subnet has a route to the group's VPCNamespace but routes member
+// routedToOtherPeer reports whether member, an address in a peered VPC's security group, may also belong to someone
+// else. Two peered VPCs can use the same addresses. So if a subnet has a route to the group's VPC but routes member
 // elsewhere, a packet from that address need not come from the group.
 func (v VPC) routedToOtherPeer(group string, member netip.Addr) bool {
 	p, other := v.peerOfGroup(group)

@@ -16,7 +16,7 @@ import (
 func addr(s string) netip.Addr     { return netip.MustParseAddr(s) }
 func prefix(s string) netip.Prefix { return netip.MustParsePrefix(s) }
 
-// shop is a VPCNamespace with a web server, reachable from outside, and a database behind it.
+// shop is a VPC with a web server, reachable from outside, and a database behind it.
 func shop() plan.Host {
 	anywhere := prefix("0.0.0.0/0")
 	out := []plan.Rule{{ID: "sgr-3", Protocol: plan.ProtocolAll, CIDR: anywhere}}

@@ -15,7 +15,7 @@ type Site struct {
 	Outside6 Outside6
 }
 
-// Probe is the first packet of a simulated connection. VPCNamespace is the sender's VPCNamespace, or empty if the sender is outside the
+// Probe is the first packet of a simulated connection. VPC is the sender's VPC, or empty if the sender is outside the
 // cloud.
 type Probe struct {
 	VPC                string
@@ -58,7 +58,7 @@ func (s Site) Reach(p Probe) ProbeResult {
 	return ProbeResult{v, w.receiver, w.steps}
 }
 
-// find returns a VPCNamespace and its interface with the given address.
+// find returns a VPC and its interface with the given address.
 func (s Site) find(vpc string, a netip.Addr) (VPC, Interface, bool) {
 	for _, v := range s.VPCs {
 		if v.ID == vpc {
@@ -211,7 +211,7 @@ func (w *probeTrace) deliverToNextHop(v VPC, s Subnet, h Hop, src, dst netip.Add
 	return w.leave(v, i, i.PrivateIP, dst)
 }
 
-// crossPeering takes the packet into a peered VPCNamespace. That VPCNamespace must route the reply back through the same peering.
+// crossPeering takes the packet into a peered VPC. That VPC must route the reply back through the same peering.
 func (w *probeTrace) crossPeering(v VPC, h Hop, src, dst netip.Addr) Verdict {
 	p := v.Peerings[slices.IndexFunc(v.Peerings, func(p Peering) bool { return p.ID == h.ID })]
 	o := slices.IndexFunc(w.site.VPCs, func(o VPC) bool {
@@ -234,7 +234,7 @@ func (w *probeTrace) crossPeering(v VPC, h Hop, src, dst netip.Addr) Verdict {
 	return w.enter(other, t, true, src, dst)
 }
 
-// arriveFromOutside follows a packet that is outside all VPCs. It enters a VPCNamespace if its destination is an interface's
+// arriveFromOutside follows a packet that is outside all VPCs. It enters a VPC if its destination is an interface's
 // public address.
 func (w *probeTrace) arriveFromOutside(src, dst netip.Addr) Verdict {
 	for _, v := range w.site.VPCs {

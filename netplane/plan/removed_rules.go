@@ -17,7 +17,7 @@ type RemovedRule struct {
 	Peers []netip.Prefix `json:",omitempty"`
 }
 
-// FindRemovedRules returns the security group rules that a VPCNamespace has in was but not in now. It ignores groups that are
+// FindRemovedRules returns the security group rules that a VPC has in was but not in now. It ignores groups that are
 // missing from now. Such a group may still have its rules, and is missing only because this host's interfaces have left
 // it.
 func FindRemovedRules(was, now VPC) []RemovedRule {
@@ -101,7 +101,7 @@ type RemovedRuleEvaluator struct {
 	matchedUntracked bool   // the current flow has matched a removed rule, but EC2 would not track it
 }
 
-// NewRemovedRuleEvaluator returns an evaluator for a VPCNamespace's current rules and the given removed rules.
+// NewRemovedRuleEvaluator returns an evaluator for a VPC's current rules and the given removed rules.
 func NewRemovedRuleEvaluator(v VPC, rules []RemovedRule) *RemovedRuleEvaluator {
 	return &RemovedRuleEvaluator{evaluatorFor: evaluatorsFor(v), rules: rules, used: make([]bool, len(rules))}
 }

@@ -25,7 +25,7 @@ func (n *namespaceBuilder) routerResetSet(router Interface) string {
 }
 
 // expiringSets returns the ipsets whose members expire: one for connections that a rule change has ended, and those for
-// resets. The latter are needed only if the VPCNamespace has a router or a NAT gateway.
+// resets. The latter are needed only if the VPC has a router or a NAT gateway.
 func (n *namespaceBuilder) expiringSets() []Set {
 	out := []Set{{Name: EndedSet(n.family), Type: SetExpiring, Family: n.family}}
 	if !n.vpc.hasMiddleboxes() {

@@ -2,7 +2,7 @@ package plan
 
 import "slices"
 
-// This file checks open connections again after a change, in a VPCNamespace that has NAT gateways or routers (guests that
+// This file checks open connections again after a change, in a VPC that has NAT gateways or routers (guests that
 // forward packets for others). Such a connection may cross this host several times, on a path that the guests choose.
 // So only the interfaces whose security groups have admitted it are checked. Its entry in the kernel's connection
 // tracker (conntrack) has flag bits, called labels, that say which interfaces those are. Flow.State holds them.
@@ -125,7 +125,7 @@ func (p *RemovedRuleEvaluator) RemainingLabels(f Flow) State {
 }
 
 // endIsGone reports whether the connection's source (for labelSource) or destination (for labelDestination) is an
-// address in the VPCNamespace that no interface has. It returns false for other labels.
+// address in the VPC that no interface has. It returns false for other labels.
 func (j evaluator) endIsGone(label int) bool {
 	address := j.flow.Src
 	switch label {

@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// newHostNamespace returns the plan of the host's own namespace before any VPCNamespace is added.
+// newHostNamespace returns the plan of the host's own namespace before any VPC is added.
 func newHostNamespace(h Host) HostNamespace {
 	return HostNamespace{
 		LinkPattern: shortPrefix(h.Prefix) + "-",
@@ -18,7 +18,7 @@ func newHostNamespace(h Host) HostNamespace {
 }
 
 // addHostRules makes the host forward IPv4 between its VPCs and the outside, and protects the host's own services and
-// networks from guests. It adds to r, the plan of the host's own namespace. It changes nothing if no VPCNamespace has a link to
+// networks from guests. It adds to r, the plan of the host's own namespace. It changes nothing if no VPC has a link to
 // the host.
 func addHostRules(h Host, r *HostNamespace) {
 	if len(r.Links)+len(r.KeepLinks) == 0 {
@@ -30,7 +30,7 @@ func addHostRules(h Host, r *HostNamespace) {
 	ours := r.LinkPattern + "+"
 	forward := throttleRules(h, IPv4)
 	if h.PublicPool.IsValid() {
-		// A VPCNamespace's namespace translates addresses, so only public addresses may cross its link.
+		// A VPC's namespace translates addresses, so only public addresses may cross its link.
 		forward = append(forward,
 			fmt.Sprintf("! -s %s -i %s -j DROP", h.PublicPool.Masked(), ours),
 			fmt.Sprintf("! -d %s -o %s -j DROP", h.PublicPool.Masked(), ours))
@@ -40,13 +40,13 @@ func addHostRules(h Host, r *HostNamespace) {
 	}
 
 	forward = append(forward,
-		// The VPCNamespace's own firewall checks inbound packets.
+		// The VPC's own firewall checks inbound packets.
 		fmt.Sprintf("-o %s -j ACCEPT", ours),
 		// Replies to inbound connections may leave through any device, because the client can be on any network.
 		fmt.Sprintf("-i %s -m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT", ours))
 
 	// Guests must not reach the cluster's machines. The operator can allow networks in GuestReach, but those machines'
-	// VXLAN ports stay blocked, because a guest could use them to inject packets into any VPCNamespace.
+	// VXLAN ports stay blocked, because a guest could use them to inject packets into any VPC.
 	members := r.clusterMachineChain(h)
 	for _, port := range h.tunnelPorts() {
 		if len(members.Rules) > 0 && len(h.GuestReach) > 0 {

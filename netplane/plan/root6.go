@@ -9,7 +9,7 @@ import (
 )
 
 // HostIPv6 is Mica's IPv6 configuration in the host's own namespace, except for routes and neighbour entries. It is
-// zero unless a VPCNamespace on the host has an IPv6 route to an internet gateway.
+// zero unless a VPC on the host has an IPv6 route to an internet gateway.
 type HostIPv6 struct {
 	// Links name the host's devices that lead to the VPCs that use IPv6. IPv6 is enabled on them only after the
 	// firewall in Tables is loaded.
@@ -65,7 +65,7 @@ func addHostRules6(h Host, d *Desired) {
 func (r *HostNamespace) addFirewall6(h Host, vpcs []VPC) {
 	o, ours := h.Outside6, r.LinkPattern+"+"
 
-	// The chain SOURCES lets each VPCNamespace send only from its own blocks, or from the LAN's prefix if addresses are
+	// The chain SOURCES lets each VPC send only from its own blocks, or from the LAN's prefix if addresses are
 	// translated.
 	sources := Chain{Name: r.ChainPrefix + "SOURCES"}
 	var blocks []netip.Prefix // the blocks that the site's router may send to this host
@@ -103,7 +103,7 @@ func (r *HostNamespace) addFirewall6(h Host, vpcs []VPC) {
 	replies := fmt.Sprintf("-i %s -m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT", ours)
 	r.IPv6.Tables = []Table{{Name: "filter", Family: IPv6, Chains: []Chain{
 		{Name: r.ChainPrefix + "FORWARD", Rules: r.forwardRules6(h, blocks)},
-		// Guests cannot connect to the host. Neighbour discovery needs no exception, because the host and each VPCNamespace's
+		// Guests cannot connect to the host. Neighbour discovery needs no exception, because the host and each VPC's
 		// namespace are configured with each other's MAC.
 		{Name: r.ChainPrefix + "INPUT", Rules: []string{replies, fmt.Sprintf("-i %s -j DROP", ours)}},
 		{Name: r.ChainPrefix + "MEMBERS", Rules: clusterMachineRules6(h.ClusterAddresses)},
@@ -112,7 +112,7 @@ func (r *HostNamespace) addFirewall6(h Host, vpcs []VPC) {
 	r.IPv6.Jumps = []Jump{{"filter", "FORWARD", r.ChainPrefix + "FORWARD"}, {"filter", "INPUT", r.ChainPrefix + "INPUT"}}
 }
 
-// addProxies makes the host answer neighbour solicitations on the LAN for the outside addresses of a VPCNamespace's guests.
+// addProxies makes the host answer neighbour solicitations on the LAN for the outside addresses of a VPC's guests.
 func (x *HostIPv6) addProxies(o Outside6, v VPC) {
 	x.ProxyLink = o.LANLink
 	for _, i := range v.Interfaces {
@@ -126,7 +126,7 @@ func (x *HostIPv6) addProxies(o Outside6, v VPC) {
 // the prefixes that the site's router may send to this host.
 func (r *HostNamespace) forwardRules6(h Host, blocks []netip.Prefix) []string {
 	ours := r.LinkPattern + "+"
-	// Inbound packets are accepted, because the VPCNamespace's own firewall checks them. Replies may leave through any device.
+	// Inbound packets are accepted, because the VPC's own firewall checks them. Replies may leave through any device.
 	out := append(throttleRules(h, IPv6),
 		fmt.Sprintf("-i %s -j %sSOURCES", ours, r.ChainPrefix),
 		fmt.Sprintf("-o %s -j ACCEPT", ours),

@@ -18,10 +18,10 @@ type HopKind int
 // The kinds of next hops.
 const (
 	HopNone      HopKind = iota // no route, or a route whose target does not exist
-	HopLocal                    // within the VPCNamespace
+	HopLocal                    // within the VPC
 	HopInternet                 // the internet gateway, or its outbound-only variant for IPv6
 	HopInterface                // the interface of a NAT gateway, or of a guest that acts as a router
-	HopPeering                  // a peered VPCNamespace
+	HopPeering                  // a peered VPC
 )
 
 // Hop is where a packet goes next.
@@ -32,7 +32,7 @@ type Hop struct {
 }
 
 // lookupRoute returns where a subnet's route table sends packets for an address. The longest matching prefix wins. An
-// explicit route wins over an implicit route of the same length to one of the VPCNamespace's own blocks.
+// explicit route wins over an implicit route of the same length to one of the VPC's own blocks.
 func (v VPC) lookupRoute(s Subnet, to netip.Addr) Hop {
 	var best Hop
 	for _, c := range v.CIDRs {
@@ -80,7 +80,7 @@ func (v VPC) resolveTarget(r SubnetRoute) Hop {
 	return h
 }
 
-// deliverToNextHop returns the address and subnet ID through which routes reach an interface, on this host or another. ok is
+// nextHop returns the address and subnet ID through which routes reach an interface, on this host or another. ok is
 // false if the interface cannot be a next hop: it is unknown, or it is on this host and accepts only its own addresses
 // (SourceDestCheck), or it is IPv6-only and the route is for IPv4.
 func (v VPC) nextHop(eni string) (ip netip.Addr, subnet string, ok bool) {
@@ -104,7 +104,7 @@ func (v VPC) nextHop(eni string) (ip netip.Addr, subnet string, ok bool) {
 	return netip.Addr{}, "", false
 }
 
-// RouteTable returns the number of a subnet's kernel routing table in its VPCNamespace's namespace.
+// RouteTable returns the number of a subnet's kernel routing table in its VPC's namespace.
 func RouteTable(subnetID string) int {
 	n, _ := strconv.ParseUint(idSuffix(subnetID, 7), 16, 32)
 	return 1<<28 | int(n)
@@ -157,7 +157,7 @@ func (n *namespaceBuilder) buildRoutes() {
 			add(r)
 		}
 
-		// The implicit routes within the VPCNamespace lead to the subnets' bridges.
+		// The implicit routes within the VPC lead to the subnets' bridges.
 		for _, o := range n.vpc.Subnets {
 			switch local := n.vpc.lookupRoute(s, o.CIDR.Masked().Addr()).Kind == HopLocal; {
 			case n.family == IPv4 && local:
@@ -168,7 +168,7 @@ func (n *namespaceBuilder) buildRoutes() {
 			}
 		}
 		for _, c := range n.vpc.CIDRs {
-			add(Route{To: c.Masked(), Blackhole: true}) // addresses of the VPCNamespace that are in no subnet
+			add(Route{To: c.Masked(), Blackhole: true}) // addresses of the VPC that are in no subnet
 		}
 
 		// Without a default route, lookups would continue in the main table, which is for the namespace's own packets.

@@ -20,7 +20,7 @@ func (n *namespaceBuilder) routers() []Interface {
 // unchecked returns the routers and NAT gateways on this host, which are the interfaces without SourceDestCheck.
 func (n *namespaceBuilder) unchecked() []Interface { return n.uncheckedInterfaces }
 
-// unchecked returns the VPCNamespace's interfaces on this host that have no source/destination check.
+// unchecked returns the VPC's interfaces on this host that have no source/destination check.
 func (v VPC) unchecked() []Interface {
 	var out []Interface
 	for _, i := range v.Interfaces {
@@ -31,7 +31,7 @@ func (v VPC) unchecked() []Interface {
 	return out
 }
 
-// hasMiddleboxes reports whether the VPCNamespace has a router or a NAT gateway on any host. Only then can an interface send
+// hasMiddleboxes reports whether the VPC has a router or a NAT gateway on any host. Only then can an interface send
 // from another's address, or a packet cross a host twice.
 func (v VPC) hasMiddleboxes() bool {
 	return slices.ContainsFunc(v.Interfaces, func(i Interface) bool { return !i.SourceDestCheck }) ||

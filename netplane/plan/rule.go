@@ -37,7 +37,7 @@ func (n *namespaceBuilder) groupRules(group string, rules []Rule, ingress bool) 
 var anySubnetMatches = []string{""}
 
 // subnetMatches returns the iptables matches that restrict a rule to certain subnets. A rule that names a group of a
-// peered VPCNamespace applies only in subnets with a route to that VPCNamespace, because another peered VPCNamespace may use the same addresses.
+// peered VPC applies only in subnets with a route to that VPC, because another peered VPC may use the same addresses.
 func (n *namespaceBuilder) subnetMatches(r Rule, ingress bool) []string {
 	if !n.peerGroups[r.Group] {
 		return anySubnetMatches
@@ -58,8 +58,8 @@ func (n *namespaceBuilder) subnetMatches(r Rule, ingress bool) []string {
 	return out
 }
 
-// peerOfGroup returns the peering to the VPCNamespace that owns a security group. It returns false for a group of this VPCNamespace or an
-// unknown group. If the group is another VPCNamespace's but there is no peering, it returns true and a placeholder whose ID no
+// peerOfGroup returns the peering to the VPC that owns a security group. It returns false for a group of this VPC or an
+// unknown group. If the group is another VPC's but there is no peering, it returns true and a placeholder whose ID no
 // route uses.
 func (v VPC) peerOfGroup(id string) (Peering, bool) {
 	if id == "" { // most rules name no group

@@ -8,12 +8,12 @@ import (
 	"strings"
 )
 
-// This file plans PrivateLink, with which clients in one VPCNamespace (the consumer) reach a load balancer in another. They
-// connect to an endpoint, an interface in their own VPCNamespace. A ServiceLink is a veth pair (a virtual cable) between the
+// This file plans PrivateLink, with which clients in one VPC (the consumer) reach a load balancer in another. They
+// connect to an endpoint, an interface in their own VPC. A ServiceLink is a veth pair (a virtual cable) between the
 // namespaces of the endpoint and of one of the load balancer's interfaces (a node).
 //
 // The endpoint translates each packet's destination to the node's address on the link. The source remains the client's
-// address, which may also exist in the service's VPCNamespace or at another consumer. So the node tells connections apart by
+// address, which may also exist in the service's VPC or at another consumer. So the node tells connections apart by
 // their destination, and routes replies by a number (mark) that it stores with each connection (ADR 207).
 
 // ServiceLinkNamePrefix begins the device names of both ends of a ServiceLink.
@@ -79,7 +79,7 @@ func linkService(d *Desired, consumer Namespace, l ServiceLink, services map[str
 			{Name: "PREROUTING", Policy: "ACCEPT", Rules: []string{restore}},
 			{Name: "OUTPUT", Policy: "ACCEPT", Rules: []string{restore}},
 		}})
-		// Guests of the service's VPCNamespace (on eth0) must not reach the node's addresses on its links, which are all
+		// Guests of the service's VPC (on eth0) must not reach the node's addresses on its links, which are all
 		// link-local.
 		tableNamed(node.Tables, "filter").add("INPUT", fmt.Sprintf("-d %s -i eth0 -j DROP", linkLocal))
 	}
@@ -89,9 +89,9 @@ func linkService(d *Desired, consumer Namespace, l ServiceLink, services map[str
 	return nil
 }
 
-// endpointTables returns the firewall of a PrivateLink endpoint. Only the consumer's VPCNamespace (eth0) can open connections,
-// and that VPCNamespace has already checked the endpoint's security groups. service is the load balancer's address on the link,
-// and node is its address in its own VPCNamespace. admitted has the rules for the connections that the service accepts.
+// endpointTables returns the firewall of a PrivateLink endpoint. Only the consumer's VPC (eth0) can open connections,
+// and that VPC has already checked the endpoint's security groups. service is the load balancer's address on the link,
+// and node is its address in its own VPC. admitted has the rules for the connections that the service accepts.
 func endpointTables(end LinkEnd, service, node netip.Addr, admitted []string) []Table {
 	const chainService = "service"
 	return []Table{
@@ -123,7 +123,7 @@ func endpointTables(end LinkEnd, service, node netip.Addr, admitted []string) []
 }
 
 // consumerIngressRules compiles an interface's ingress rules for clients in other VPCs. It skips rules that name a
-// security group as their source, because these clients belong to no group of this VPCNamespace.
+// security group as their source, because these clients belong to no group of this VPC.
 func (v VPC) consumerIngressRules(i Interface) []string {
 	var out []string
 	for _, g := range v.Groups {

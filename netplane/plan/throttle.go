@@ -6,7 +6,7 @@ import (
 	"slices"
 )
 
-// The kernel's connection tracker has a table of limited size in each network namespace, so no VPCNamespace can fill the table
+// The kernel's connection tracker has a table of limited size in each network namespace, so no VPC can fill the table
 // of another. But connections to the outside also cross the host's namespace, whose table all accounts share with the
 // host itself.
 

@@ -32,8 +32,8 @@ func (h Host) tunnelPorts() []int {
 	return slices.Compact(ports)
 }
 
-// addTunnelFilter makes the host accept VXLAN packets only from hosts that share a VPCNamespace with it. VXLAN has no
-// authentication, so any other sender could inject frames into a VPCNamespace. vnis are the VXLAN network identifiers (VNIs) of
+// addTunnelFilter makes the host accept VXLAN packets only from hosts that share a VPC with it. VXLAN has no
+// authentication, so any other sender could inject frames into a VPC. vnis are the VXLAN network identifiers (VNIs) of
 // Mica's tunnels, and members are the VPCs' interfaces on other hosts. Other software's tunnels keep working if the
 // kernel can match packets by VNI.
 func (r *HostNamespace) addTunnelFilter(h Host, vnis []int, members []Remote) {
@@ -69,7 +69,7 @@ func (r *HostNamespace) addTunnelFilter(h Host, vnis []int, members []Remote) {
 		guard.Rules = append(guard.Rules, dropVNIRules(vnis)...)
 	}
 
-	// Call the chain first in Mica's INPUT chain. That chain does not exist yet if no VPCNamespace has an internet gateway, and
+	// Call the chain first in Mica's INPUT chain. That chain does not exist yet if no VPC has an internet gateway, and
 	// is then created below.
 	jump := fmt.Sprintf("-p udp -m udp --dport %d -j %s", h.TunnelPort, guard.Name)
 	for i, t := range r.Tables {

@@ -39,7 +39,7 @@ var routingMutants = []mutant{
 	{"a frame for a neighbour's foreign address cannot enter a tunnel", "netplane/plan/filter.go",
 		`matchToTunnel+" -j ACCEPT",`, `matchToTunnel+" -j RETURN",`},
 	{"a router gets no tunnelled packets for other hosts", "netplane/plan/filter.go",
-		`matchFromTunnel+" -g "+chainIngress)`, `matchFromTunnel+" -m set ! --match-set "+n.family.set(setRemote)+" dst -g "+chainIngress)`},
+		`matchFromTunnel+" -g "+chainIngress)`, `matchFromTunnel+" -m set ! --match-set "+n.family.setName(setRemote)+" dst -g "+chainIngress)`},
 	{"a packet cannot return to its first host", "netplane/plan/filter.go",
 		"if !n.vpc.hasMiddleboxes() {", "if true {"},
 	{"a segment without an entry gets no reset", "netplane/plan/tracking.go",

@@ -34,7 +34,7 @@ type Packet struct {
 }
 
 // Result is what the kernel did with a probe.
-type Result struct { // why the probe could not be sent; if set, the other fields are empty
+type Result struct {
 	Unsent     string         // why the probe could not be sent; if set, the other fields are empty
 	SourcePort int            // the source port that was used; for ICMP, the echo request's ID
 	Passed     []string       // the IDs of the VPCs whose firewalls let the probe pass
