@@ -82,7 +82,7 @@ func (s *Store) AddVariables(ctx context.Context, volume string, flash []byte) (
 	return path, err
 }
 
-// TPM returns the path of a volume's TPM state file. The caller writes the file, which is moved and deleted with
+// TPMPath returns the path of a volume's TPM state file. The caller writes the file, which is moved and deleted with
 // the volume.
 func (s *Store) TPMPath(volume string) (string, error) {
 	path, err := s.volumePath(volume)

@@ -48,7 +48,7 @@ func openFolder(dir, ovf string) (_ io.ReadCloser, size int64, err error) {
 	if err != nil {
 		return nil, 0, err
 	}
-	members, err := folderMembers(root, ovf)
+	members, err := descriptorAndDisks(root, ovf)
 	if err != nil {
 		root.Close()
 		return nil, 0, err
@@ -67,9 +67,9 @@ func openFolder(dir, ovf string) (_ io.ReadCloser, size int64, err error) {
 	return r, size, nil
 }
 
-// folderMembers returns the file names of the descriptor ovf and of its disks. If ovf is empty, it uses the folder's
+// descriptorAndDisks returns the file names of the descriptor ovf and of its disks. If ovf is empty, it uses the folder's
 // only descriptor.
-func folderMembers(root *os.Root, ovf string) ([]string, error) {
+func descriptorAndDisks(root *os.Root, ovf string) ([]string, error) {
 	if ovf == "" {
 		all, _ := fs.Glob(root.FS(), "*") // the pattern is valid
 		if all = slices.DeleteFunc(all, func(name string) bool { return !isDescriptor(name) }); len(all) != 1 {

@@ -92,7 +92,7 @@ type Agent struct {
 	loader             *volumeLoader                   // lets guests use volumes that are still loading from their snapshots
 	transfers          *transfers                      // imports and exports disks
 	templates          *templates                      // saves booted guests, from which new instances resume instead of booting
-	fileSystems        *fileSystems                    // runs the NFS servers of shared (EFS) file systems
+	fileSystems        *fileServerRunner               // runs the NFS servers of shared (EFS) file systems
 	controlConn        atomic.Pointer[grpc.ClientConn] // the connection of the current session, or nil
 	created            time.Time                       // when New was called
 	bulk               atomic.Pointer[bulkLink]        // a second connection to the server for large data, which would delay heartbeats

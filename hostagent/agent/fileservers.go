@@ -39,11 +39,11 @@ type FileServers interface {
 	Stop(volume string) error
 }
 
-// fileSystems starts, updates and stops the NFS servers of the EFS file systems that are assigned to this host.
+// fileServerRunner starts, updates and stops the NFS servers of the EFS file systems that are assigned to this host.
 //
 // The host's lease is the time for which the control plane promises not to move its file systems to another host. When
 // the lease expires, a separate process, the guardian, kills the NFS servers that are marked (registered) with it.
-type fileSystems struct {
+type fileServerRunner struct {
 	a      *Agent
 	loop   *loop.Loop[string] // calls reconcile with a volume's ID
 	states sync.Map           // volume ID -> *fileServerState
@@ -62,8 +62,8 @@ type fileServerState struct {
 	measuredAt time.Time // when usedBytes was updated
 }
 
-func newFileSystems(a *Agent) *fileSystems {
-	f := &fileSystems{a: a}
+func newFileSystems(a *Agent) *fileServerRunner {
+	f := &fileServerRunner{a: a}
 	f.loop = &loop.Loop[string]{
 		Name: "file system", Do: f.reconcile, Keys: f.keys, Resync: 6 * a.cfg.Resync, Workers: 4, Timeout: 2 * time.Minute,
 		Backoff: backoff.Between(time.Second, 15*time.Second), Log: a.cfg.Log,
@@ -72,7 +72,7 @@ func newFileSystems(a *Agent) *fileSystems {
 }
 
 // keys returns the volumes that are assigned an NFS server, or still have one.
-func (f *fileSystems) keys() iter.Seq[string] {
+func (f *fileServerRunner) keys() iter.Seq[string] {
 	all := slices.DeleteFunc(slices.Collect(f.a.volumeKeys()), func(id string) bool { return f.a.assignments.Volume(id).GetFileServer() == nil })
 	if f.a.cfg.FileServers != nil {
 		all = append(all, f.a.cfg.FileServers.List()...)
@@ -81,13 +81,13 @@ func (f *fileSystems) keys() iter.Seq[string] {
 }
 
 // assignmentChanged wakes the loop if a volume has or had an NFS server.
-func (f *fileSystems) assignmentChanged(volume string) {
+func (f *fileServerRunner) assignmentChanged(volume string) {
 	if _, known := f.states.Load(volume); known || f.a.assignments.Volume(volume).GetFileServer() != nil {
 		f.loop.Hint(volume)
 	}
 }
 
-func (f *fileSystems) serverRuns(volume string) bool {
+func (f *fileServerRunner) serverRuns(volume string) bool {
 	return f.a.cfg.FileServers != nil && f.a.cfg.FileServers.Runs(volume)
 }
 
@@ -101,7 +101,7 @@ func (a *Agent) openedBy(volume string) (string, error) {
 
 // reconcile makes a volume's NFS server match what the control plane has assigned, reports its status, and returns when
 // to run again.
-func (f *fileSystems) reconcile(ctx context.Context, id string) (time.Duration, error) {
+func (f *fileServerRunner) reconcile(ctx context.Context, id string) (time.Duration, error) {
 	stored, _ := f.states.LoadOrStore(id, new(fileServerState))
 	state, want := stored.(*fileServerState), f.a.assignments.Volume(id)
 	switch assigned := want.GetFileServer(); {
@@ -135,7 +135,7 @@ func (f *fileSystems) reconcile(ctx context.Context, id string) (time.Duration, 
 
 // stopServer stops a volume's NFS server, and confirms that to the control plane. assigned is nil if the control plane
 // no longer lists the NFS server, and then no confirmation is sent.
-func (f *fileSystems) stopServer(id string, assigned *agentpb.FileServer) (err error) {
+func (f *fileServerRunner) stopServer(id string, assigned *agentpb.FileServer) (err error) {
 	if f.a.cfg.FileServers != nil {
 		err = f.a.cfg.FileServers.Stop(id)
 	}
@@ -158,7 +158,7 @@ func (f *fileSystems) stopServer(id string, assigned *agentpb.FileServer) (err e
 }
 
 // serve starts a volume's NFS server, or sends the current configuration to a server that already runs.
-func (f *fileSystems) serve(ctx context.Context, want *agentpb.Volume, state *fileServerState) (have fileserver.Status, err error) {
+func (f *fileServerRunner) serve(ctx context.Context, want *agentpb.Volume, state *fileServerState) (have fileserver.Status, err error) {
 	servers := f.a.cfg.FileServers
 	if err := f.updateGuard(want, state); err != nil {
 		return have, err
@@ -192,7 +192,7 @@ func (f *fileSystems) serve(ctx context.Context, want *agentpb.Volume, state *fi
 
 // specOf returns the configuration of a volume's NFS server, including the network namespaces in which it accepts
 // clients.
-func (f *fileSystems) specOf(want *agentpb.Volume) fileserver.Spec {
+func (f *fileServerRunner) specOf(want *agentpb.Volume) fileserver.Spec {
 	s := want.FileServer
 	spec := fileserver.Spec{
 		Export: fileserver.Export{Name: s.FileSystem, ReadOnly: s.ReadOnly, SquashRoot: s.SquashRoot}, Format: !want.Exists && want.Snapshot == "",
@@ -207,12 +207,12 @@ func (f *fileSystems) specOf(want *agentpb.Volume) fileserver.Spec {
 }
 
 // guardianName returns the name under which the guardian finds the process of a volume's NFS server.
-func (f *fileSystems) guardianName(volume string) string { return f.a.cfg.Prefix + "-" + volume }
+func (f *fileServerRunner) guardianName(volume string) string { return f.a.cfg.Prefix + "-" + volume }
 
 // updateGuard marks or unmarks a volume's NFS server for the guardian, the process that kills marked NFS servers when
 // the host's lease expires. A mark stays until the control plane sets Guard.Released, because a failover may rely on
 // the kill. Older control planes send no Guard, and the mark then follows the flag Guarded.
-func (f *fileSystems) updateGuard(want *agentpb.Volume, state *fileServerState) error {
+func (f *fileServerRunner) updateGuard(want *agentpb.Volume, state *fileServerState) error {
 	folder, s := f.a.cfg.Guardian, want.FileServer
 	if folder == "" {
 		return nil
@@ -237,7 +237,7 @@ func (f *fileSystems) updateGuard(want *agentpb.Volume, state *fileServerState) 
 // not prove that, even with a new lease, because the file system may have failed over while this host was disconnected.
 // The host therefore reports a random number, the ticket, and waits until the control plane echoes it, which proves
 // that the assignment is current. The echo must arrive before the lease during which the ticket was created expires.
-func (f *fileSystems) checkMayStart(s *agentpb.FileServer, state *fileServerState) error {
+func (f *fileServerRunner) checkMayStart(s *agentpb.FileServer, state *fileServerState) error {
 	expires := guardian.Now() + time.Minute
 	switch {
 	case s.Guarded:
@@ -260,7 +260,7 @@ func (f *fileSystems) checkMayStart(s *agentpb.FileServer, state *fileServerStat
 
 // start starts a volume's NFS server, blocks the previous host's access to the volume, and then gives the NFS server
 // its disk.
-func (f *fileSystems) start(ctx context.Context, want *agentpb.Volume, state *fileServerState) (err error) {
+func (f *fileServerRunner) start(ctx context.Context, want *agentpb.Volume, state *fileServerState) (err error) {
 	a, servers := f.a, f.a.cfg.FileServers
 	if !servers.Installed() {
 		return errors.New("its host lacks NFS-Ganesha: run `apt install nfs-ganesha nfs-ganesha-vfs e2fsprogs` there")

@@ -19,7 +19,7 @@ import (
 
 func TestFileServerNeedsATicketFromItsLease(t *testing.T) {
 	folder := guardian.Folder(t.TempDir())
-	f, state := &fileSystems{a: &Agent{cfg: Config{Guardian: folder}}}, &fileServerState{guarded: true}
+	f, state := &fileServerRunner{a: &Agent{cfg: Config{Guardian: folder}}}, &fileServerState{guarded: true}
 	assigned := &agentpb.FileServer{Guarded: true, Ticket: 1}
 	expect := func(want error, when string) {
 		t.Helper()
@@ -96,7 +96,7 @@ func TestFileServerStartsBeforeAnInterruptedSnapshot(t *testing.T) {
 func TestFileServerKeepsItsMarkUntilItIsReleased(t *testing.T) {
 	folder := guardian.Folder(t.TempDir())
 	require.NoError(t, folder.Make())
-	f := &fileSystems{a: &Agent{cfg: Config{Guardian: folder}}}
+	f := &fileServerRunner{a: &Agent{cfg: Config{Guardian: folder}}}
 	expect := func(assigned *agentpb.FileServer, marked bool, when string) {
 		t.Helper()
 		state := new(fileServerState) // as after a restart of the agent

@@ -14,7 +14,7 @@ import (
 // that the servers can safely restart them on another host.
 type guardianAdapter struct {
 	guardian.Folder
-	domain         func(instance string) string // returns libvirt's name for an instance's virtual machine
+	domainName     func(instance string) string // returns libvirt's name for an instance's virtual machine
 	mayMarkRunning func() bool
 }
 
@@ -23,7 +23,7 @@ func (g guardianAdapter) MayMarkRunning() bool { return g.mayMarkRunning() }
 
 // Mark registers a guest to be killed when the lease expires. epoch is the number of the instance's start.
 func (g guardianAdapter) Mark(instance string, epoch int64) error {
-	return g.Folder.Mark(guardian.Mark{Instance: instance, Epoch: epoch, Domain: g.domain(instance)})
+	return g.Folder.Mark(guardian.Mark{Instance: instance, Epoch: epoch, Domain: g.domainName(instance)})
 }
 
 // Ended reports whether the guardian has killed the guest of an instance's start number epoch.

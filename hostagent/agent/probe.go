@@ -76,7 +76,7 @@ func checkProbePort(n int32) error {
 
 func probeResultToProto(r probe.Result) *agentpb.ProbeResult {
 	out := &agentpb.ProbeResult{Unsent: r.Unsent, SourcePort: int32(r.SourcePort), Passed: r.Passed, Answered: r.Answered}
-	out.Reached, out.Moved = formatEndpoint(r.Reached), countersToProto(r.Increased)
+	out.Reached, out.Moved = formatEndpoint(r.DestinationAfterNAT), countersToProto(r.Increased)
 	return out
 }
 

@@ -46,7 +46,7 @@ func TestProbeCommand(t *testing.T) {
 	good := func() *agentpb.Probe {
 		return &agentpb.Probe{VpcId: "vpc-1", InterfaceId: "eni-1", Source: "10.0.0.4", Destination: "10.0.0.5", Protocol: 6, SourcePort: 49152, Port: 443, Others: []string{"vpc-2"}}
 	}
-	net.did = probe.Result{SourcePort: 49153, Passed: []string{"vpc-1"}, Reached: netip.MustParseAddrPort("10.0.0.5:443"), Answered: true, Increased: []probe.Counter{{VPC: "vpc-1", Table: "filter", Rule: "-A egress -j x"}}}
+	net.did = probe.Result{SourcePort: 49153, Passed: []string{"vpc-1"}, DestinationAfterNAT: netip.MustParseAddrPort("10.0.0.5:443"), Answered: true, Increased: []probe.Counter{{VPC: "vpc-1", Table: "filter", Rule: "-A egress -j x"}}}
 	r := ask(good())
 	got := new(agentpb.ProbeResult)
 	if err := proto.Unmarshal(r.Data, got); err != nil || r.Id != 3 || r.Error != "" {

@@ -11,9 +11,9 @@ type Backuper interface {
 	// guest can be backed up; for a guest that has ended, the error is ErrState.
 	BeginBackup(ctx context.Context, instance string, epoch int64, b Backup) (name string, views []BackupExport, err error)
 
-	// EndBackup ends the named backup, and succeeds if there is none. use says whether later incremental backups will
-	// start from this one. If so, EndBackup deletes the checkpoints named in earlier, and returns the definition of
-	// this backup's checkpoint (moment). If not, it deletes this backup's checkpoint.
+	// EndBackup ends the named backup, and succeeds if there is none. If later incremental backups will start from this
+	// one (use is true), it deletes the given earlier checkpoints, and returns the description from which this backup's
+	// checkpoint can be recreated. Otherwise, it deletes this backup's checkpoint.
 	EndBackup(ctx context.Context, instance string, epoch int64, name string, use bool, earlier []string) (moment string, err error)
 }
 

@@ -37,7 +37,7 @@ func (l *encryptedLab) input(w *world, e plan.Encryption) plan.Encryption {
 func (l *encryptedLab) take(w *world, e plan.Encryption) (silent []string) {
 	w.onHost(func() {
 		require.NoError(l.t, w.k.ApplyEncryption(l.t.Context(), l.input(w, e)))
-		w.host.Admission = e.Admission()
+		w.host.TunnelAdmission = e.Admission()
 		w.update()
 		state, err := w.k.EncryptionState(l.input(w, e))
 		require.NoError(l.t, err)

@@ -103,8 +103,8 @@ func TestProbe(t *testing.T) {
 			testkit.Wait(t, short*10, "the probe at its destination: "+tt.name, func() bool {
 				return heard.sent(byte(tt.protocol), a.iface.PrivateIP, r.SourcePort) == 1
 			})
-			if r.Reached.Addr() != addr(tt.to) {
-				t.Errorf("%s: reached %s", tt.name, r.Reached)
+			if r.DestinationAfterNAT.Addr() != addr(tt.to) {
+				t.Errorf("%s: reached %s", tt.name, r.DestinationAfterNAT)
 			}
 		} else if n := heard.sent(byte(tt.protocol), a.iface.PrivateIP, r.SourcePort); n != 0 {
 			t.Errorf("%s: %d arrived", tt.name, n)

@@ -105,7 +105,7 @@ func (n *namespaceBuilder) checkInterface(i Interface, local, seen claims) error
 		errs = append(errs, local.takeAddr("address", a.IP, i.ID))
 	}
 
-	for _, a := range n.vpc.publicAddresses(i) {
+	for _, a := range n.vpc.addressesWithPublicIP(i) {
 		if n.host.PublicPool.IsValid() && !n.host.PublicPool.Contains(a.Public) {
 			errs = append(errs, fmt.Errorf("%s: public address %s is not in %s", i.ID, a.Public, n.host.PublicPool))
 		}

@@ -13,16 +13,16 @@ import (
 // Some chains serve middleboxes: NAT gateways, and guests that act as routers. Their interfaces have EC2's
 // SourceDestCheck turned off, so they may send and receive packets with the addresses of others.
 const (
-	chainBridged   = "bridged"   // checks that the destination address and MAC of a packet within a subnet belong together
-	chainTransit   = "transit"   // checks the packets that a middlebox sends
-	chainEgress    = "egress"    // calls the egress chains of the sender's security groups
-	chainIngress   = "ingress"   // calls the ingress chains of the receiver's groups; always accepts or drops
-	chainDelivered = "delivered" // checks the packets that a middlebox receives
-	chainServices  = "services"  // admits guests to DHCP, DNS, metadata and time
-	chainGuest     = "guest"     // checks that a guest sends from its own address and MAC
-	chainPorts     = "ports"     // checks each guest's source MAC, on kernels whose bridges cannot
-	chainInbound   = "inbound"   // translates public destination addresses to private ones
-	chainOutbound  = "outbound"  // translates private source addresses to public ones
+	chainBridged     = "bridged"   // checks that the destination address and MAC of a packet within a subnet belong together
+	chainTransit     = "transit"   // checks the packets that a middlebox sends
+	chainEgress      = "egress"    // calls the egress chains of the sender's security groups
+	chainIngress     = "ingress"   // calls the ingress chains of the receiver's groups; always accepts or drops
+	chainToMiddlebox = "delivered" // checks the packets that a middlebox receives
+	chainServices    = "services"  // admits guests to DHCP, DNS, metadata and time
+	chainGuest       = "guest"     // checks that a guest sends from its own address and MAC
+	chainPorts       = "ports"     // checks each guest's source MAC, on kernels whose bridges cannot
+	chainInbound     = "inbound"   // translates public destination addresses to private ones
+	chainOutbound    = "outbound"  // translates private source addresses to public ones
 )
 
 // dropUntranslatedFromGateway is the rule that drops packets from outside the VPC that NAT has not translated. Such
@@ -38,7 +38,9 @@ const dropUntranslatedFromGateway = "-i gw -m conntrack ! --ctstate SNAT,DNAT -j
 // wildcard: px-+ matches the links to peered VPCs, br-+ the subnets' bridges, and vx-+ the tunnels to other hosts.
 func (n *namespaceBuilder) filterTable() Table {
 	var forward []string
-	if n.family == IPv4 { // for IPv6, separate nftables rules (Guard6) make this check
+	// A bridged packet's destination address must belong to its destination MAC. For IPv6, Guard6 checks that with
+	// nftables.
+	if n.family == IPv4 {
 		forward = append(forward, fmt.Sprintf("-m physdev --physdev-out %s+ --physdev-is-bridged -j %s", n.tapPattern(), chainBridged))
 	}
 
@@ -120,7 +122,7 @@ func (n *namespaceBuilder) filterTable() Table {
 		Chain{Name: chainTransit, Rules: n.fromMiddleboxRules()},
 		Chain{Name: chainEgress, Rules: append([]string{matchEstablished + " -j " + chainSenderState}, n.jumpToGroups("src", "-out")...)},
 		Chain{Name: chainIngress, Rules: n.ingressRules()},
-		Chain{Name: chainDelivered, Rules: n.toMiddleboxRules()})
+		Chain{Name: chainToMiddlebox, Rules: n.toMiddleboxRules()})
 	t.Chains = slices.Concat(t.Chains, n.trackingChains(), n.middleboxChains(), n.gatewayChains6(), acls)
 	if len(n.vpc.Peerings) > 0 {
 		t.Chains = append(t.Chains, Chain{Name: chainPeerReturnRoute, Rules: n.peerReturnRouteRules()})
@@ -177,7 +179,7 @@ func (n *namespaceBuilder) ingressRules() []string {
 		out = append(out, "-o px-+ -j ACCEPT") // the peered VPC checks its own ingress rules
 	}
 
-	out = append(out, "-j "+chainDelivered)
+	out = append(out, "-j "+chainToMiddlebox)
 	if n.usesOverlay() {
 		out = append(out, // the host of the destination, or of the next hop, checks the ingress rules
 			n.matchRealm(realmOtherHost)+" -j ACCEPT",
@@ -373,7 +375,7 @@ func (n *namespaceBuilder) natTable() Table {
 
 	in, out := Chain{Name: chainInbound}, Chain{Name: chainOutbound}
 	for _, i := range n.vpc.Interfaces {
-		for _, a := range n.vpc.publicAddresses(i) {
+		for _, a := range n.vpc.addressesWithPublicIP(i) {
 			in.Rules = append(in.Rules, fmt.Sprintf("-d %s -j DNAT --to-destination %s", hostPrefix(a.Public), a.IP))
 			out.Rules = append(out.Rules, fmt.Sprintf("-s %s -j SNAT --to-source %s", hostPrefix(a.IP), a.Public))
 		}

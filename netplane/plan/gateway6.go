@@ -99,7 +99,7 @@ func (v VPC) masqueradedPrefixes(i Interface) ([]netip.Prefix, netip.Addr) {
 // privateOf returns the interface's address that receives the connections to the outside address public. It returns
 // false if public does not lead to the interface.
 func (v VPC) privateOf(i Interface, public netip.Addr) (netip.Addr, bool) {
-	for _, a := range v.publicAddresses(i) {
+	for _, a := range v.addressesWithPublicIP(i) {
 		if a.Public == public {
 			return a.IP, true
 		}

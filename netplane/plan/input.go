@@ -36,8 +36,8 @@ type Host struct {
 	Underlay netip.Addr
 	// TunnelPort is the UDP port on which this host receives tunnel packets. 0 means the standard VXLAN port.
 	TunnelPort int
-	// Admission says whether the host accepts tunnel packets unencrypted, only through WireGuard, or both ways.
-	Admission Admission
+	// TunnelAdmission says whether the host accepts tunnel packets unencrypted, only through WireGuard, or both ways.
+	TunnelAdmission Admission
 	// NoVNIMatch means that the kernel lacks xt_u32, which iptables needs to match a VXLAN network identifier. The rule
 	// that drops tunnel packets from unknown hosts then also drops other software's VXLAN packets on the same port.
 	NoVNIMatch bool

@@ -191,7 +191,7 @@ func (n *namespaceBuilder) sets() []Set {
 			local.Members = append(local.Members, Member{IP: a.IP})
 			pairs[i.SubnetID] = append(pairs[i.SubnetID], Member{IP: a.IP, MAC: i.MAC.String()})
 		}
-		for _, a := range n.vpc.publicAddresses(i) {
+		for _, a := range n.vpc.addressesWithPublicIP(i) {
 			public.Members = append(public.Members, Member{IP: a.IP})
 		}
 	}
@@ -297,7 +297,7 @@ func (n *namespaceBuilder) buildGateway(root *HostNamespace) {
 
 	// The host routes each public address into the namespace, where NAT translates it.
 	for _, i := range n.vpc.Interfaces {
-		for _, a := range n.vpc.publicAddresses(i) {
+		for _, a := range n.vpc.addressesWithPublicIP(i) {
 			root.Routes = append(root.Routes, Route{To: hostPrefix(a.Public), Via: vpcNextHop, Link: name, Source: n.host.Address})
 		}
 	}

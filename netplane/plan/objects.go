@@ -57,7 +57,7 @@ func (d Desired) Objects(n Namespace, eniID string) []Object {
 			out = append(out, Object{Kind: "route", Name: p.String(), ShowCommand: []string{"ip", "-n", n.Name, "-6", "route", "show", p.String()}, NeedsOutput: true})
 		}
 
-		for _, a := range n.VPC.publicAddresses(i) {
+		for _, a := range n.VPC.addressesWithPublicIP(i) {
 			out = append(out, Object{Kind: "route", Name: a.Public.String(), ShowCommand: []string{"ip", "route", "show", a.Public.String()}, NeedsOutput: true})
 		}
 		out = append(out, Object{Kind: "routes", Name: i.SubnetID, ShowCommand: []string{"ip", "-n", n.Name, "route", "show", "table", strconv.Itoa(RouteTable(i.SubnetID))}, NeedsOutput: true})

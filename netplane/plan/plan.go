@@ -266,9 +266,9 @@ func (v VPC) subnetOf(a netip.Addr) (Subnet, bool) {
 	return v.Subnets[i], true
 }
 
-// publicAddresses returns the interface's private addresses that have a working public address. A public address works
+// addressesWithPublicIP returns the interface's private addresses that have a working public address. A public address works
 // only if the subnet has a route to an internet gateway.
-func (v VPC) publicAddresses(i Interface) []PrivateAddress {
+func (v VPC) addressesWithPublicIP(i Interface) []PrivateAddress {
 	if v.family() == IPv6 {
 		return v.publicAddresses6(i)
 	}
@@ -282,7 +282,7 @@ func (v VPC) publicAddresses(i Interface) []PrivateAddress {
 // publicOf returns the address under which a private address of the interface appears outside the VPC, or false if
 // there is none.
 func (v VPC) publicOf(i Interface, private netip.Addr) (netip.Addr, bool) {
-	for _, a := range v.publicAddresses(i) {
+	for _, a := range v.addressesWithPublicIP(i) {
 		if a.IP == private {
 			return a.Public, true
 		}

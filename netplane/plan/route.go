@@ -162,8 +162,9 @@ func (n *namespaceBuilder) buildRoutes() {
 			switch local := n.vpc.lookupRoute(s, o.CIDR.Masked().Addr()).Kind == HopLocal; {
 			case n.family == IPv4 && local:
 				add(Route{To: o.CIDR.Masked(), Link: BridgeName(o.ID)})
-			// Continue in the main table, which also has the routes to interfaces' own prefixes.
 			case n.family == IPv6 && (local || o.ID == s.ID):
+				// A "throw" route continues the lookup in the namespace's main routing table. That table has the
+				// subnets, and also the IPv6 prefixes that are delegated to interfaces.
 				add(Route{To: o.CIDR.Masked(), Throw: true})
 			}
 		}

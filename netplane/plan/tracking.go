@@ -98,9 +98,9 @@ func (n *namespaceBuilder) trackingChains() []Chain {
 	return out
 }
 
-// invalidRules handle packets that conntrack calls invalid. TCP segments and echo replies go on to the security groups.
-// If only one direction of a connection passes through a router on this host, conntrack calls its packets invalid
-// although they are not. Invalid packets must not cross the internet gateway ("gw"), because NAT cannot translate them.
+// invalidRules handle packets that conntrack calls invalid. It does so wrongly if only one direction of a connection
+// passes through a router on this host, so TCP segments and echo replies go on to the security groups. At the internet
+// gateway ("gw"), even these are dropped, because NAT cannot translate a packet without a tracked connection.
 func (n *namespaceBuilder) invalidRules() []string {
 	echoReply := Rule{ICMPType: [...]int{IPv4: 0, IPv6: 129}[n.family], ICMPCode: -1}
 

@@ -55,10 +55,10 @@ func (r *HostNamespace) addTunnelFilter(h Host, vnis []int, members []Remote) {
 		// the address that they are known to be blocked from.
 		between := fmt.Sprintf("-s %s/32 -d %s/32", a, h.Underlay)
 		// ACCEPT, not RETURN: the host's other firewall rules might drop packets from WireGuard devices.
-		if h.Admission != AdmitPlain {
+		if h.TunnelAdmission != AdmitPlain {
 			guard.Rules = append(guard.Rules, fmt.Sprintf("%s -i %s+ -j ACCEPT", between, WireGuardPattern(h.Prefix)))
 		}
-		if h.Admission != AdmitEncrypted {
+		if h.TunnelAdmission != AdmitEncrypted {
 			guard.Rules = append(guard.Rules, between+" -j RETURN")
 		}
 	}

@@ -25,7 +25,7 @@ func fromStatusCheck(check *agentpb.StatusCheck) lifecycle.ProbeResult {
 	case agentpb.StatusCheck_BOOTING:
 		return lifecycle.ProbeBooting
 	case agentpb.StatusCheck_ANSWERS:
-		return lifecycle.ProbeAnswers
+		return lifecycle.ProbeAnswering
 	case agentpb.StatusCheck_FELL_SILENT:
 		return lifecycle.ProbeFellSilent
 	case agentpb.StatusCheck_NEVER_ANSWERED:

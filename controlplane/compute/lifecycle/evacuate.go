@@ -26,7 +26,9 @@ type EvacuationResult struct {
 	// Instances that must wait for other migrations, for a start or disk change to finish, or for a host to return.
 	Waiting []string
 	Stopped map[string]string // instances that were stopped because they cannot migrate, with the reasons
-	Stuck   map[string]string // like Stopped, for a host under `mica host maintain`: they keep running until that job stops them
+	// Stuck has the instances that cannot migrate but still run, with the reasons. `mica host maintain` stops them
+	// later.
+	Stuck map[string]string
 }
 
 // Evacuate closes a host to new guests (cordons it), and migrates its instances to other hosts, a few at a time. An

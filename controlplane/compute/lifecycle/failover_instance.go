@@ -214,8 +214,8 @@ func failPendingSnapshots(tx *store.Tx, v *model.Volume) (failed []string, err e
 	return failed, nil
 }
 
-// KeptDiskName returns the Name tag for a volume that preserves the earlier content of the attached volume v. It
-// consists of the instance's name, the device name and when, a phrase such as "before the failover".
+// KeptDiskName returns the Name tag for a volume that preserves the earlier content of the attached volume v. The tag
+// has the instance's name, the device name, and a phrase from the caller such as "before the failover".
 func KeptDiskName(r store.Reader, v *model.Volume, when string) string {
 	owner := v.Instance
 	if i := store.Instances.Get(r, v.Instance); i != nil {

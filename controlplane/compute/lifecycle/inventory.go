@@ -127,9 +127,9 @@ func applyInventoryBoot(tx *store.Tx, host string, f InventoryEntry) error {
 	return detachUnused(tx, f)
 }
 
-// winsTie reports whether a host's boot replaces a stored boot that has the same epoch (sequence number). After a
-// restore, the servers do not know the latest epochs, and may have reused an epoch on another host. The host with the
-// newer root volume wins.
+// winsTie reports whether a guest that a host reports replaces the stored boot (run of the instance) with the same
+// epoch (sequence number). After the cluster's state was restored from a backup, the servers do not know the latest
+// epochs, and may have reused an epoch on another host. The host with the newer root volume wins.
 func winsTie(r store.Reader, i *model.Instance, host string, f InventoryEntry) bool {
 	b := Boot(r, i)
 	if b == nil || b.Epoch != f.Epoch || b.Host == host || b.Phase >= model.PhaseEnded {

@@ -18,7 +18,7 @@ const (
 	NotProbed          ProbeResult = iota // the host's agent is too old to send probes
 	ProbePending                          // there is no result yet
 	ProbeBooting                          // the guest has not answered, but may still be booting
-	ProbeAnswers                          // the guest answers
+	ProbeAnswering                        // the guest answers
 	ProbeFellSilent                       // the guest has answered before, but no longer does
 	ProbeNeverAnswered                    // the guest had enough time to boot, and has never answered
 )
@@ -96,7 +96,7 @@ func mergeProbe(was model.StatusCheck, result ProbeResult, now time.Time) model.
 		return model.StatusCheck{} // clear the check: this host sends no probes, so an earlier result would stay forever
 	case ProbeBooting:
 		return model.StatusCheck{Status: model.StatusInitializing, Required: was.Required}
-	case ProbeAnswers:
+	case ProbeAnswering:
 		return model.StatusCheck{Status: model.StatusOK, Required: true}
 	case ProbeFellSilent:
 		return impaired(reasonFellSilent)

@@ -54,7 +54,7 @@ func TestStatusFollowsTheProbes(t *testing.T) {
 
 	w.probed(ProbePending, model.StatusInitializing) // the agent was restarted during the boot
 	w.probed(ProbeNeverAnswered, model.StatusImpaired)
-	w.probed(ProbeAnswers, model.StatusOK)
+	w.probed(ProbeAnswering, model.StatusOK)
 	w.probed(ProbePending, model.StatusOK)
 	w.probed(ProbeFellSilent, model.StatusImpaired)
 	w.probed(ProbePending, model.StatusImpaired)
@@ -82,7 +82,7 @@ func TestAGuestFromBeforeTheProbesNeedNotAnswer(t *testing.T) {
 	}
 
 	// Its first answer ends the exemption.
-	w.probed(ProbeAnswers, model.StatusOK)
+	w.probed(ProbeAnswering, model.StatusOK)
 	w.stopAndStart()
 	w.probed(ProbeNeverAnswered, model.StatusImpaired)
 }
@@ -90,7 +90,7 @@ func TestAGuestFromBeforeTheProbesNeedNotAnswer(t *testing.T) {
 func TestAMigrationKeepsTheStatus(t *testing.T) {
 	for result, status := range map[ProbeResult]model.Status{
 		ProbeBooting:       model.StatusInitializing,
-		ProbeAnswers:       model.StatusOK,
+		ProbeAnswering:     model.StatusOK,
 		ProbeFellSilent:    model.StatusImpaired,
 		ProbeNeverAnswered: model.StatusOK, // the guest is from before the probes
 	} {

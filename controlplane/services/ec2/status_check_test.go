@@ -19,7 +19,7 @@ func TestInstanceStatusShowsTheProbes(t *testing.T) {
 		status, reachability string
 	}{
 		{lifecycle.ProbeBooting, "initializing", "initializing"},
-		{lifecycle.ProbeAnswers, "ok", "passed"},
+		{lifecycle.ProbeAnswering, "ok", "passed"},
 		{lifecycle.ProbeFellSilent, "impaired", "failed"},
 	} {
 		c.probed(id, step.result)
@@ -59,7 +59,7 @@ func TestFleetReplacesADeadInstance(t *testing.T) {
 			c.t.Fatal("a booting instance was replaced")
 		}
 
-		c.probed(first, lifecycle.ProbeAnswers)
+		c.probed(first, lifecycle.ProbeAnswering)
 		c.probed(first, lifecycle.ProbeFellSilent)
 		if memberAfter(time.Minute) != first {
 			c.t.Fatal("an instance was replaced after one minute of being impaired")

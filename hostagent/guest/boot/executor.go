@@ -193,7 +193,7 @@ func (e *Executor) nextStep(ctx context.Context, want *agentpb.Boot, instance st
 	}
 
 	before := statusOf(o, want) // reported after a failure, because a failed step may have changed the record without saving it
-	t := &task{Executor: e, o: &o, at: o.Now, want: want, instance: instance}
+	t := &task{Executor: e, observed: &o, at: o.Now, want: want, instance: instance}
 	defer func() { err = errors.Join(err, t.flush()) }()
 
 	for n, step := range steps {
@@ -228,7 +228,7 @@ func (t *task) runStep(ctx context.Context, step Step) (over bool, err error) {
 	err = t.do(ctx, step)
 	failpoint.Hit("boot.after." + string(step.Op))
 
-	if failure, ok := errors.AsType[*Failure](err); ok && t.o.Record != nil && !t.o.Record.Resuming && t.o.Record.Ended == nil {
+	if failure, ok := errors.AsType[*Failure](err); ok && t.observed.Record != nil && !t.observed.Record.Resuming && t.observed.Record.Ended == nil {
 		return true, t.recordEnd(Ending{Cause: CauseFailed, Code: failure.Code, Message: failure.Error()})
 	}
 	return false, err

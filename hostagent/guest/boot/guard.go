@@ -11,7 +11,7 @@ import (
 // all marked guests at that moment. guard then returns ErrNotYet until the host has a lease. The mark stays until the
 // control plane releases the guest, which means that it no longer relies on the guardian to kill it.
 func (t *task) guard() error {
-	r := t.o.Record
+	r := t.observed.Record
 	switch released := t.want.GetGuard().GetReleased(); {
 	case t.Guardian == nil:
 		return nil
@@ -36,7 +36,7 @@ func (t *task) guard() error {
 // awaitLease returns ErrNotYet unless the host has a lease and its guardian is running.
 func (t *task) awaitLease() error {
 	if err := t.Guardian.CheckLease(); err != nil {
-		t.log().Warn("a guest is waiting for the host's lease and guardian", "instance_id", t.instance, "boot", t.o.Record.Epoch, "why", err)
+		t.log().Warn("a guest is waiting for the host's lease and guardian", "instance_id", t.instance, "boot", t.observed.Record.Epoch, "why", err)
 		return ErrNotYet
 	}
 	return nil

@@ -95,7 +95,7 @@ func (e *Executor) DiscardEnded(match func(instance string) bool) error {
 		case r.Released.IsZero():
 			return fmt.Errorf("the old guest of %s has not ended: stop it with `mica down`", id)
 		}
-		if err := (&task{Executor: e, o: new(Observed), instance: id}).discard(); err != nil {
+		if err := (&task{Executor: e, observed: new(Observed), instance: id}).discard(); err != nil {
 			return err
 		}
 	}

@@ -33,7 +33,7 @@ var currentHostRun = sync.OnceValue(HostRun)
 // shutdown.
 type shutdownCache struct {
 	mu        sync.Mutex
-	checkedAt time.Time // when down was determined
+	checkedAt time.Time // when shuttingDown was determined
 	down      bool      // whether the host was shutting down then
 }
 

@@ -126,7 +126,7 @@ func (t *task) deviceUnavailable(want *agentpb.BootDevice, err error) error {
 
 	t.log().Warn("a guest cannot have a host device", "instance_id", t.instance, "boot", t.want.GetEpoch(), "device", want.GetId(), "why", err)
 	message := fmt.Sprintf("the %s device %s %v", want.GetKind(), want.GetId(), reasons[at])
-	if t.o.Record.Delays < maxDeviceDelays {
+	if t.observed.Record.Delays < maxDeviceDelays {
 		return fmt.Errorf("%w: %s", hypervisor.ErrTransient, message)
 	}
 	return &Failure{Code: "Server.InsufficientInstanceCapacity", Message: message + "; ask the operator to check `mica host device ls`"}
@@ -197,6 +197,6 @@ func (t *task) usbStep(ctx context.Context, s Step) (err error) {
 		return err
 	}
 	t.log().Info("a guest's USB device changed", "instance_id", t.instance, "boot", s.Epoch, "device", s.USB, "change", moment)
-	t.o.Record.setEvent(moment, t.at, s.USB)
+	t.observed.Record.setEvent(moment, t.at, s.USB)
 	return t.save()
 }

@@ -36,7 +36,7 @@ func (t *task) copyMemory(ctx context.Context, do func(context.Context) error) e
 		err := l.memoryCopy.err
 		l.memoryCopy = nil
 		return err
-	case <-time.After(t.o.Limits.ForceDetach): // a short wait, after which the caller checks whether a forced stop was requested
+	case <-time.After(t.observed.Limits.ForceDetach): // a short wait, after which the caller checks whether a forced stop was requested
 	case <-ctx.Done():
 	}
 	return ErrNotYet
@@ -54,7 +54,7 @@ func (t *task) cancelMemoryCopy() {
 // hibernate saves the guest's memory to disk, which leaves the guest paused. If the save fails, hibernate resumes the
 // guest so that it can be shut down normally instead.
 func (t *task) hibernate(ctx context.Context) (err error) {
-	r := t.o.Record
+	r := t.observed.Record
 	if r.StopAsked.IsZero() {
 		r.StopAsked = t.at
 		if err := t.save(); err != nil {
@@ -90,9 +90,9 @@ func (t *task) hibernate(ctx context.Context) (err error) {
 // launch starts the guest paused. It restores the saved memory that the control plane has named, if any, and otherwise
 // boots the guest normally.
 func (t *task) launch(ctx context.Context, spec hypervisor.Spec) error {
-	r, l := t.o.Record, t.cacheFor(t.instance, t.want.GetEpoch())
+	r, l := t.observed.Record, t.cacheFor(t.instance, t.want.GetEpoch())
 	if l.memoryCopy == nil {
-		if r.Restoring && t.o.Guest != nil { // a partly restored guest, left by a failed attempt or a crashed agent
+		if r.Restoring && t.observed.Guest != nil { // a partly restored guest, left by a failed attempt or a crashed agent
 			if err := t.Hypervisor.Signal(ctx, t.instance, r.Epoch, hypervisor.Destroy); err != nil {
 				return err
 			}
@@ -130,7 +130,7 @@ func (t *task) restorable(l *bootCache) (bool, error) {
 	if t.Memories == nil || t.want.GetMemory() == "" {
 		return false, nil
 	}
-	if r := t.o.Record; r.Starts >= max(t.o.Limits.MaxStarts-1, 1) {
+	if r := t.observed.Record; r.Starts >= max(t.observed.Limits.MaxStarts-1, 1) {
 		t.addEvent(l, StepNotRestored, r.StartError)
 		return false, nil
 	}

@@ -40,7 +40,7 @@ func (a *migrationAttempt) state() (g MigrationState, cancelled bool, failure st
 
 // migrationStep runs one step of a live migration.
 func (t *task) migrationStep(ctx context.Context, s Step) error {
-	r, l := t.o.Record, t.cacheFor(t.instance, t.want.GetEpoch())
+	r, l := t.observed.Record, t.cacheFor(t.instance, t.want.GetEpoch())
 	switch s.Op {
 	case OpPrepareIncoming:
 		return t.prepareIncoming(ctx, l)
@@ -105,7 +105,7 @@ func (t *task) prepareIncoming(ctx context.Context, l *bootCache) error {
 	}
 
 	t.Mover.Expect(spec, t.want.GetFrom())
-	t.o.ExpectsIncoming = true
+	t.observed.ExpectsIncoming = true
 	t.addEvent(l, StepReadyToReceive, "")
 	return nil
 }
@@ -114,7 +114,7 @@ func (t *task) prepareIncoming(ctx context.Context, l *bootCache) error {
 // destination, and identifies the attempt. It is saved on disk first, so that after a crash the next agent process
 // knows that an attempt was interrupted.
 func (t *task) startMigration(l *bootCache, epoch int64) error {
-	r := t.o.Record
+	r := t.observed.Record
 	r.Going, r.GoingShared = epoch, t.want.GetTo().GetShared()
 	if err := t.save(); err != nil {
 		return err

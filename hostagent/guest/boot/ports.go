@@ -45,7 +45,7 @@ type Memories interface {
 
 // Mover performs live migrations between hosts.
 type Mover interface {
-	// Expect allows the host in from to send a guest to this host, where the guest is created from spec.
+	// Expect allows the given source host to send a guest to this host. The arriving guest is created from spec.
 	Expect(spec hypervisor.Spec, from *agentpb.From)
 	// Expects reports whether Expect was called for the instance's boot with the number epoch. It stays true after the
 	// guest has arrived.

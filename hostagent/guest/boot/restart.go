@@ -54,7 +54,7 @@ func planAfterEnd(want *agentpb.Boot, o Observed) []Step {
 
 // recordInterruption records that the host's shutdown ended the guest, and saves the run time so far.
 func (t *task) recordInterruption() error {
-	r := t.o.Record
+	r := t.observed.Record
 	r.Ran += t.runTime(r)
 	r.Interrupted, r.Stopwatch = true, Stopwatch{}
 	if err := t.save(); err != nil {
@@ -75,13 +75,13 @@ func (t *task) prepareRestart() error {
 	delete(t.caches, t.instance)
 	t.mu.Unlock()
 
-	old, r := t.o.Record, newRecord(t.want, t.at, t.TapName)
-	r.HostRun, r.Ran = t.o.HostRun, old.Ran
+	old, r := t.observed.Record, newRecord(t.want, t.at, t.TapName)
+	r.HostRun, r.Ran = t.observed.HostRun, old.Ran
 	r.Going, r.Stays, r.StaysWhy = old.Going, old.Stays, old.StaysWhy
 	// The servers may still rely on the guest being killed if this host is cut off.
 	r.Guarded, r.GuardRound = old.Guarded, old.GuardRound
 	r.setEvent(StepRestarted, t.at, "")
-	t.o.Record = r
+	t.observed.Record = r
 	t.log().Warn("no server answers; starting a guest that ran before the host restarted", "instance_id", t.instance, "boot", r.Epoch)
 	return t.save()
 }

@@ -15,7 +15,7 @@ import (
 // task has the state of one Reconcile call, which runs steps until an instance is as the control plane wants it.
 type task struct {
 	*Executor
-	o        *Observed     // the instance's actual state; o.Record is the part that is saved on disk
+	observed *Observed     // the instance's actual state; its Record is the part that is saved on disk
 	at       time.Time     // the time of the observation
 	want     *agentpb.Boot // the assignment: the desired state of one run (boot) of the instance; nil if there is none
 	instance string
@@ -50,11 +50,11 @@ func (t *task) do(ctx context.Context, s Step) error {
 	case OpResume:
 		return t.resume(ctx, s)
 	case OpRecordRunning:
-		t.o.Record.Resuming, t.o.Record.Resumed = true, true
-		t.o.Record.setEventOnce(StepResumed, t.at, "")
+		t.observed.Record.Resuming, t.observed.Record.Resumed = true, true
+		t.observed.Record.setEventOnce(StepResumed, t.at, "")
 		return t.save()
 	case OpReboot:
-		t.o.Record.RebootAsked = t.at
+		t.observed.Record.RebootAsked = t.at
 		if err := t.save(); err != nil {
 			return err
 		}
@@ -95,7 +95,7 @@ func (t *task) do(ctx context.Context, s Step) error {
 			t.Mover.Forget(t.instance)
 		}
 
-		t.o.Record.Released = t.at
+		t.observed.Record.Released = t.at
 		if !t.Exclusive {
 			if err := os.Remove(t.ConsoleSocket(t.instance)); err != nil && !errors.Is(err, os.ErrNotExist) {
 				return err
@@ -123,15 +123,15 @@ func (t *task) save() error {
 		t.unsaved = true
 		return nil
 	}
-	return t.Executor.save(t.o.Record)
+	return t.Executor.save(t.observed.Record)
 }
 
 // flush writes the record if save has deferred that.
 func (t *task) flush() error {
-	if !t.unsaved || t.o.Record == nil {
+	if !t.unsaved || t.observed.Record == nil {
 		return nil
 	}
-	return t.Executor.save(t.o.Record)
+	return t.Executor.save(t.observed.Record)
 }
 
 // accept creates the directories and the record for a newly assigned boot.
@@ -141,7 +141,7 @@ func (t *task) accept() error {
 			return err
 		}
 		// A new guest gets empty temporary disks (its instance store); a guest that already exists keeps their data.
-		if t.o.Guest == nil {
+		if t.observed.Guest == nil {
 			if err := os.RemoveAll(t.instanceStoreDir()); err != nil {
 				return err
 			}
@@ -153,8 +153,8 @@ func (t *task) accept() error {
 	}
 
 	r := newRecord(t.want, t.at, t.TapName)
-	r.HostRun = t.o.HostRun
-	t.o.Record = r
+	r.HostRun = t.observed.HostRun
+	t.observed.Record = r
 	return t.save()
 }
 
@@ -169,7 +169,7 @@ func (t *task) ensure(ctx context.Context, op Op) error {
 		l.imageReady = true
 		t.addEvent(l, StepImage, "")
 	case OpEnsureVolumes:
-		disks, err := t.disks(ctx, t.o.Record.Incoming != nil && !t.o.Record.Incoming.Shared)
+		disks, err := t.disks(ctx, t.observed.Record.Incoming != nil && !t.observed.Record.Incoming.Shared)
 		if err != nil {
 			return err
 		}
@@ -179,7 +179,7 @@ func (t *task) ensure(ctx context.Context, op Op) error {
 		if err := t.Network.Apply(ctx, t.want); err != nil {
 			return err
 		}
-		if r := t.o.Record; r.Incoming != nil && !r.Arrived.IsZero() && t.Mover != nil {
+		if r := t.observed.Record; r.Incoming != nil && !r.Arrived.IsZero() && t.Mover != nil {
 			if err := t.Mover.RestoreConnections(ctx, t.want); err != nil { // not fatal: losing connections is better than losing the guest
 				t.log().Warn("cannot restore the tracked connections of a migrated guest", "instance_id", t.instance, "boot", r.Epoch, "err", err)
 			}
@@ -193,7 +193,7 @@ func (t *task) ensure(ctx context.Context, op Op) error {
 // addEvent adds an event to the timeline without saving the record. The next save includes the event.
 func (t *task) addEvent(l *bootCache, name, detail string) {
 	at := t.now()
-	t.o.Record.setEventOnce(name, at, detail)
+	t.observed.Record.setEventOnce(name, at, detail)
 	l.pendingEvents = append(l.pendingEvents, TimelineEvent{name, at, detail})
 }
 
@@ -208,14 +208,14 @@ func (t *task) start(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := t.fence(ctx, append([]Disk{{ID: t.want.GetRootVolume()}}, t.o.Record.Disks...)...); err != nil {
+	if err := t.fence(ctx, append([]Disk{{ID: t.want.GetRootVolume()}}, t.observed.Record.Disks...)...); err != nil {
 		return err
 	}
 
 	err = t.launchWithDevices(ctx, spec)
 	switch {
 	case err == nil:
-		for _, d := range spec.Disks[:1+len(t.o.Record.Disks)] { // the volumes, without the temporary disks that follow them
+		for _, d := range spec.Disks[:1+len(t.observed.Record.Disks)] { // the volumes, without the temporary disks that follow them
 			t.rememberShape(volumeOf(d.Serial, t.want), d.Shape)
 		}
 		t.addEvent(t.cacheFor(t.instance, t.want.GetEpoch()), StepStarted, "paused")
@@ -225,11 +225,11 @@ func (t *task) start(ctx context.Context) error {
 	}
 
 	if errors.Is(err, hypervisor.ErrTransient) {
-		t.o.Record.Delays++
+		t.observed.Record.Delays++
 	} else {
-		t.o.Record.Starts++
+		t.observed.Record.Starts++
 	}
-	t.o.Record.StartTried, t.o.Record.StartError = t.now(), err.Error()
+	t.observed.Record.StartTried, t.observed.Record.StartError = t.now(), err.Error()
 	return errors.Join(err, t.save())
 }
 
@@ -241,7 +241,7 @@ const MaxDisks = 16
 // brings the content.
 func (t *task) disks(ctx context.Context, fresh bool) ([]hypervisor.Disk, error) {
 	var out []hypervisor.Disk
-	for _, d := range append([]Disk{{ID: t.want.GetRootVolume()}}, t.o.Record.Disks...) {
+	for _, d := range append([]Disk{{ID: t.want.GetRootVolume()}}, t.observed.Record.Disks...) {
 		if fresh && !d.isCD() { // keep a CD's file: it is copied before the migration, and that copy may span several calls
 			if err := t.Volumes.Drop(ctx, d.ID); err != nil {
 				return nil, err
@@ -273,7 +273,7 @@ func (t *task) spec(ctx context.Context) (hypervisor.Spec, error) {
 
 	spec := hypervisor.Spec{
 		Instance:      t.instance,
-		Epoch:         t.o.Record.Epoch,
+		Epoch:         t.observed.Record.Epoch,
 		VCPUs:         int(t.want.GetVcpus()),
 		MemoryMiB:     t.want.GetMemoryMib(),
 		Pinning:       pinningOf(t.want.GetPinning()),
@@ -290,7 +290,7 @@ func (t *task) spec(ctx context.Context) (hypervisor.Spec, error) {
 		MaxNICs:       int(t.want.GetMaxInterfaces()),
 		MaxDisks:      MaxDisks + len(store),
 	}
-	for _, n := range t.o.Record.NICs {
+	for _, n := range t.observed.Record.NICs {
 		spec.NICs = append(spec.NICs, n.forGuest())
 	}
 
@@ -305,7 +305,7 @@ func (t *task) resume(ctx context.Context, s Step) error {
 		return err
 	}
 
-	if !t.o.Record.Resuming {
+	if !t.observed.Record.Resuming {
 		if t.Ready != nil {
 			if err := t.Ready(t.want); err != nil {
 				return err
@@ -316,8 +316,8 @@ func (t *task) resume(ctx context.Context, s Step) error {
 				return err
 			}
 		}
-		t.o.Record.Resuming, t.o.Record.Stopwatch = true, t.startStopwatch()
-		t.o.Record.RebootsDone = t.want.GetRebootCount()
+		t.observed.Record.Resuming, t.observed.Record.Stopwatch = true, t.startStopwatch()
+		t.observed.Record.RebootsDone = t.want.GetRebootCount()
 		if err := t.save(); err != nil {
 			return err
 		}
@@ -329,10 +329,10 @@ func (t *task) resume(ctx context.Context, s Step) error {
 
 	l := t.cacheFor(t.instance, t.want.GetEpoch())
 	l.resumedAt = t.now()
-	if !t.o.Record.Resumed {
-		t.o.Record.Resumed = true
+	if !t.observed.Record.Resumed {
+		t.observed.Record.Resumed = true
 		t.addEvent(l, StepResumed, "")
-		if t.o.Record.hasEvent(StepRestored) {
+		if t.observed.Record.hasEvent(StepRestored) {
 			t.Memories.OnResume(t.want)
 		}
 	}
@@ -341,17 +341,17 @@ func (t *task) resume(ctx context.Context, s Step) error {
 
 // recordReboot records that the requested reboots up to count are complete.
 func (t *task) recordReboot(count int64) error {
-	t.o.Record.RebootsDone, t.o.Record.RebootAsked = count, time.Time{}
+	t.observed.Record.RebootsDone, t.observed.Record.RebootAsked = count, time.Time{}
 	return t.save()
 }
 
 // pressPowerButton asks the guest to shut down. It saves the time of the request first, so that the guest's end counts
 // as a requested stop even if the agent crashes.
 func (t *task) pressPowerButton(signal func(hypervisor.Signal) error) error {
-	if t.o.Record.StopAsked.IsZero() {
-		t.o.Record.StopAsked = t.at
+	if t.observed.Record.StopAsked.IsZero() {
+		t.observed.Record.StopAsked = t.at
 	}
-	t.o.Record.Button = t.at
+	t.observed.Record.Button = t.at
 	if err := t.save(); err != nil {
 		return err
 	}
@@ -370,7 +370,7 @@ func (t *task) recordEnd(e Ending) error {
 		e.At = t.at
 	}
 
-	if r := t.o.Record; e.Cause == CauseFailed && !r.Resuming && r.Incoming == nil && r.Ended == nil {
+	if r := t.observed.Record; e.Cause == CauseFailed && !r.Resuming && r.Incoming == nil && r.Ended == nil {
 		// The guest never ran, so remove its volume files. That must precede the report of the end, because the boot
 		// may then be retried on another host that creates the same files on shared storage.
 		for _, v := range r.volumes() {
@@ -380,12 +380,12 @@ func (t *task) recordEnd(e Ending) error {
 		}
 	}
 
-	if t.o.Record.Ended == nil {
-		t.o.Record.Ran += t.runTime(t.o.Record)
+	if t.observed.Record.Ended == nil {
+		t.observed.Record.Ran += t.runTime(t.observed.Record)
 	}
-	t.o.Record.Ended = &e
-	t.o.Record.setEvent(StepStopped, e.At, e.Cause)
-	t.log().Info("boot ended", "instance_id", t.instance, "boot", t.o.Record.Epoch, "cause", e.Cause, "reason", e.Message)
+	t.observed.Record.Ended = &e
+	t.observed.Record.setEvent(StepStopped, e.At, e.Cause)
+	t.log().Info("boot ended", "instance_id", t.instance, "boot", t.observed.Record.Epoch, "cause", e.Cause, "reason", e.Message)
 
 	if err := t.save(); err != nil {
 		return err
@@ -404,6 +404,6 @@ func (t *task) discard() error {
 		return err
 	}
 	t.openVolumes.update(t.instance, nil)
-	t.o.Record = nil
+	t.observed.Record = nil
 	return nil
 }

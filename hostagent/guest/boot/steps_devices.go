@@ -12,7 +12,7 @@ import (
 // deviceStep runs a step that acts on a guest's network interface or disk, and updates the record, the guest's state
 // that this host keeps on disk.
 func (t *task) deviceStep(ctx context.Context, s Step) error {
-	r, d := t.o.Record, s.device()
+	r, d := t.observed.Record, s.device()
 	switch s.Op {
 	case OpRecordDevice:
 		r.put(d)
@@ -79,7 +79,7 @@ func (t *task) deviceStep(ctx context.Context, s Step) error {
 
 // recordInterfaceLost records that a running guest has lost an interface because its tap was deleted.
 func (t *task) recordInterfaceLost(s Step) {
-	r := t.o.Record
+	r := t.observed.Record
 	for i := range r.NICs {
 		if n := &r.NICs[i]; n.ID == s.NIC.ID && n.Lost.IsZero() {
 			n.Lost = t.at
@@ -135,10 +135,10 @@ func (t *task) deferRetry(s Step, err error) bool {
 		return false
 	}
 
-	pause := t.o.Limits.RetryInterval
+	pause := t.observed.Limits.RetryInterval
 	switch {
 	case errors.Is(err, ErrNotYet):
-		pause = t.o.Limits.Poll
+		pause = t.observed.Limits.Poll
 	case errors.Is(err, hypervisor.ErrUnavailable), errors.Is(err, hypervisor.ErrNoGuest), errors.Is(err, hypervisor.ErrEpoch),
 		errors.Is(err, hypervisor.ErrState), errors.Is(err, context.Canceled), errors.Is(err, context.DeadlineExceeded):
 		return false

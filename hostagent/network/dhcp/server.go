@@ -158,7 +158,7 @@ func (s *Server) loop(ctx context.Context, conn *packet.Conn, ifc *net.Interface
 		n, _, err := conn.ReadFrom(buf)
 		switch {
 		case err == nil:
-			s.receive(conn, ifc.HardwareAddr, seg, buf[:n])
+			s.answerFrame(conn, ifc.HardwareAddr, seg, buf[:n])
 		case errors.Is(err, syscall.ENETDOWN), errors.Is(err, os.ErrDeadlineExceeded):
 			if err := s.checkBridge(seg, ifc); err != nil {
 				return err
@@ -182,9 +182,9 @@ func (s *Server) checkBridge(seg Segment, ifc *net.Interface) error {
 	})
 }
 
-// receive answers the frame b, with own as the reply's source MAC address. Invalid frames are dropped and not logged,
+// answerFrame answers the frame b, with own as the reply's source MAC address. Invalid frames are dropped and not logged,
 // because a guest could flood the log with them.
-func (s *Server) receive(conn *packet.Conn, own net.HardwareAddr, seg Segment, b []byte) {
+func (s *Server) answerFrame(conn *packet.Conn, own net.HardwareAddr, seg Segment, b []byte) {
 	f, ok := parseFrame(b)
 	if !ok {
 		return

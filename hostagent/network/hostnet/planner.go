@@ -89,7 +89,7 @@ func (p *planner) plan(set *assigned.Set, s localState) (*planResult, error) {
 	if p.cfg.NetworkRates {
 		addRateLimits(&out.input, set)
 	}
-	out.input.Admission = plan.Encryption{Accept: assignedEncryption(set).GetAccept()}.Admission()
+	out.input.TunnelAdmission = plan.Encryption{Accept: assignedEncryption(set).GetAccept()}.Admission()
 	s.env.addTo(&out.input, p.cfg)
 	addGuests6(&out.input.Outside6, set, bootEnded)
 

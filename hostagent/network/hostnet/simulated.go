@@ -19,9 +19,9 @@ import (
 // stores the state of each in a file, so that simulated guests go through the same boot steps as real guests. The files
 // are on the host's simulated disk, so they survive an agent restart as real devices do.
 type Simulated struct {
-	cfg   Config
-	wake  chan struct{} // tells Run that the assignments have changed
-	nodes []string      // the interface IDs of the load balancers and VPN servers whose status was last reported
+	cfg                Config
+	wake               chan struct{} // tells Run that the assignments have changed
+	reportedInterfaces []string      // the interface IDs of the load balancers and VPN servers whose status was last reported
 }
 
 // NewSimulated returns the network of a simulated host, which stores its state on cfg.Disk.
@@ -123,10 +123,10 @@ func (n *Simulated) reportNodes() {
 		n.cfg.ReportNode(node.Interface.GetId(), s)
 	}
 
-	for _, eni := range n.nodes {
+	for _, eni := range n.reportedInterfaces {
 		if !slices.Contains(now, eni) {
 			n.cfg.ReportNode(eni, nil)
 		}
 	}
-	n.nodes = now
+	n.reportedInterfaces = now
 }

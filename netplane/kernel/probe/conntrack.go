@@ -157,7 +157,7 @@ func awaitOutcome(ctx context.Context, events <-chan conntrackEvent, own string,
 				timer.Reset(replyTimeout)
 			}
 			if id == own {
-				out.Reached, out.Answered = s.to, out.Answered || s.answered
+				out.DestinationAfterNAT, out.Answered = s.to, out.Answered || s.answered
 			}
 		}
 	}

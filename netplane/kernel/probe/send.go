@@ -35,12 +35,12 @@ type Packet struct {
 
 // Result is what the kernel did with a probe.
 type Result struct {
-	Unsent     string         // why the probe could not be sent; if set, the other fields are empty
-	SourcePort int            // the source port that was used; for ICMP, the echo request's ID
-	Passed     []string       // the IDs of the VPCs whose firewalls let the probe pass
-	Reached    netip.AddrPort // the destination after NAT in the sender's VPC
-	Answered   bool           // a reply or a refusal came back
-	Increased  []Counter      // the firewall counters that increased, in the order in which a packet passes their rules
+	Unsent              string         // why the probe could not be sent; if set, the other fields are empty
+	SourcePort          int            // the source port that was used; for ICMP, the echo request's ID
+	Passed              []string       // the IDs of the VPCs whose firewalls let the probe pass
+	DestinationAfterNAT netip.AddrPort // the destination after NAT in the sender's VPC
+	Answered            bool           // a reply or a refusal came back
+	Increased           []Counter      // the firewall counters that increased, in the order in which a packet passes their rules
 }
 
 // Counter identifies an iptables rule, or a chain's default verdict, whose packet counter increased during the probe.
