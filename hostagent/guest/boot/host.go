@@ -32,9 +32,9 @@ var currentHostRun = sync.OnceValue(HostRun)
 // shutdownCache caches for one second whether the host is shutting down, because many guests end at the same time in a
 // shutdown.
 type shutdownCache struct {
-	mu        sync.Mutex
-	checkedAt time.Time // when shuttingDown was determined
-	down      bool      // whether the host was shutting down then
+	mu              sync.Mutex
+	checkedAt       time.Time // when the host was last asked
+	wasShuttingDown bool      // whether the host was shutting down then
 }
 
 // hostShutdown is the cache that all Executors use. A test process may have several, but they run on one machine.
@@ -45,10 +45,10 @@ func (h *shutdownCache) shuttingDown(ctx context.Context) bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if time.Since(h.checkedAt) > time.Second {
-		h.down = shuttingDown(ctx)
+		h.wasShuttingDown = shuttingDown(ctx)
 		h.checkedAt = time.Now()
 	}
-	return h.down
+	return h.wasShuttingDown
 }
 
 // shuttingDown reports whether the host is shutting down. It asks systemd, which knows as soon as a shutdown begins. If
