@@ -47,15 +47,15 @@ func publishAs(t *testing.T, name, disk string) string {
 	return file
 }
 
-// readmeCommands returns the arguments of the README's first commands: a launch, and a login.
-func readmeCommands(t *testing.T) (launch, login []string) {
-	file, err := testkit.RepositoryFile("README.md")
+// quickstartCommands returns the arguments of the quickstart's first commands: a launch, and a login.
+func quickstartCommands(t *testing.T) (launch, login []string) {
+	file, err := testkit.RepositoryFile("docs/quickstart.md")
 	require.NoError(t, err)
 	text, err := os.ReadFile(file)
 	require.NoError(t, err)
-	found := regexp.MustCompile("`mica (launch [^`]+)`,\\s+then\\s+`mica (ssh [^`]+)`").FindStringSubmatch(string(text))
+	found := regexp.MustCompile("(?s)\nmica (launch [^\n]+)\n.*?`mica (ssh \\w+)`").FindStringSubmatch(string(text))
 	if found == nil {
-		t.Fatal("the README no longer has `mica launch`, then `mica ssh`")
+		t.Fatal("the quickstart no longer has `mica launch`, then `mica ssh`")
 	}
 	return strings.Fields(found[1]), strings.Fields(found[2])
 }
@@ -67,7 +67,7 @@ func readmeCommands(t *testing.T) (launch, login []string) {
 //testrun:covers internal/guest/requirements
 func TestOfficialImage(t *testing.T) {
 	testkit.Long(t, testkit.GroupDebian)
-	launch, login := readmeCommands(t)
+	launch, login := quickstartCommands(t)
 	images := publishAs(t, launch[1], guestimg.OfficialDebian(t))
 	m := real(t)
 	user, name := serverTerminal(t, m).with("MICA_CATALOG="+images), launch[2]

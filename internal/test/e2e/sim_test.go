@@ -9,7 +9,7 @@ import (
 
 func TestMain(m *testing.M) { Main(m) }
 
-// TestAWSCLIFirstSteps is what the README shows, with Debian's AWS CLI.
+// TestAWSCLIFirstSteps takes a new user's first steps with Debian's AWS CLI.
 func TestAWSCLIFirstSteps(t *testing.T) {
 	m := Start(t, Options{Sim: true})
 	var who struct{ Account, Arn string }
