@@ -44,13 +44,13 @@ func TestUpgradeRestoresTheHostsBridges(t *testing.T) {
 	for name, c := range map[string]struct{ host, want string }{
 		"only the old package loaded the module": {old, "0"},
 		"a comment names the module":             {old + "echo '# br_netfilter' > /etc/modules-load.d/own.conf", "0"},
-		"a later package is installed":           {"cp debian/modules.conf /usr/lib/modules-load.d/mica.conf", "1"},
+		"a later package is installed":           {"cp packaging/debian/modules.conf /usr/lib/modules-load.d/mica.conf", "1"},
 		"the owner loads the module":             {old + "echo br_netfilter > /etc/modules-load.d/k8s.conf", "1"},
 		"the owner sets the sysctl":              {old + "echo net.bridge.bridge-nf-call-iptables = 1 > /etc/sysctl.d/own.conf", "1"},
 		"the owner filters a bridge's port":      {old + "iptables -A FORWARD -m physdev --physdev-in vnet0 -j DROP", "1"},
 		"Docker runs":                            {old + "printf dockerd > /proc/$$/comm", "1"},
 	} {
-		got := isolated(t, c.host+"\nsh debian/preinst upgrade 0.1; cat /proc/sys/net/bridge/bridge-nf-call-iptables")
+		got := isolated(t, c.host+"\nsh packaging/debian/preinst upgrade 0.1; cat /proc/sys/net/bridge/bridge-nf-call-iptables")
 		if got != c.want {
 			t.Errorf("%s: bridge-nf-call-iptables is %s, want %s", name, got, c.want)
 		}
@@ -61,8 +61,8 @@ func TestUpgradeKeepsForwardingAtBoot(t *testing.T) {
 	const (
 		old     = "echo net.ipv4.ip_forward = 1 > /usr/lib/sysctl.d/60-mica.conf; "
 		own     = "echo net.ipv4.ip_forward = 0 > /etc/sysctl.d/60-mica.conf; "
-		upgrade = "sh debian/preinst upgrade 0.1; "
-		purge   = "sh debian/postrm purge; "
+		upgrade = "sh packaging/debian/preinst upgrade 0.1; "
+		purge   = "sh packaging/debian/postrm purge; "
 	)
 	for script, want := range map[string]string{
 		old + upgrade:               "net.ipv4.ip_forward = 1",
@@ -88,7 +88,7 @@ func TestHostUpLeavesTheHostsBridges(t *testing.T) {
 	}
 
 	for before, want := range map[string]string{"true": "0", load: "1"} {
-		got := isolated(t, fmt.Sprintf("mount -t tmpfs none /proc/sys/net; mount -t tmpfs none /dev; %s; PATH=%s:$PATH ./host-up.sh; cat %s",
+		got := isolated(t, fmt.Sprintf("mount -t tmpfs none /proc/sys/net; mount -t tmpfs none /dev; %s; PATH=%s:$PATH ./dev/host-up.sh; cat %s",
 			before, bin, setting))
 		if got != want {
 			t.Errorf("after %q: bridge-nf-call-iptables is %s, want %s", before, got, want)

@@ -15,7 +15,7 @@ import (
 func demo(t *testing.T, dir, script string) (string, error) {
 	t.Helper()
 	testkit.NeedProgram(t, "bash")
-	c := exec.Command("bash", "-c", "set -euo pipefail; . ./demo-env.sh; cd \"$DIR\"; unset SECONDS; SECONDS=0\n"+script)
+	c := exec.Command("bash", "-c", "set -euo pipefail; . ./dev/demo-env.sh; cd \"$DIR\"; unset SECONDS; SECONDS=0\n"+script)
 	c.Env = append(os.Environ(), "DIR="+dir, "MICA_CACHE="+filepath.Join(dir, "cache"), "MICA_DEMO_WAIT=600")
 	out, err := c.CombinedOutput()
 	return string(out), err

@@ -233,7 +233,7 @@ func TestHostUpStartsItsOwnLibvirtd(t *testing.T) {
 	// A stale pid file also names that process.
 	run(t, "unshare", "-m", "sh", "-ec", fmt.Sprintf(`mount -t tmpfs none /run
 		echo %d > /run/libvirtd.pid
-		PATH=%s:$PATH ./host-up.sh`, lab.Process.Pid, bin))
+		PATH=%s:$PATH ./dev/host-up.sh`, lab.Process.Pid, bin))
 	if _, err := os.Stat(filepath.Join(dir, "started")); err != nil {
 		t.Errorf("libvirtd was not started: %v", err)
 	}

@@ -18,7 +18,7 @@ func TestPackagesOfAnUbuntuMachine(t *testing.T) {
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "dpkg-query"), []byte("#!/bin/sh\n"), 0o700))
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "os-release"), []byte("ID=ubuntu\nID_LIKE=debian\n"), 0o600))
 
-	names := strings.Fields(isolated(t, "mount --bind "+dir+"/os-release /usr/lib/os-release; PATH="+dir+":$PATH ./install-packages.sh -n run demo | xargs"))
+	names := strings.Fields(isolated(t, "mount --bind "+dir+"/os-release /usr/lib/os-release; PATH="+dir+":$PATH ./dev/install-packages.sh -n run demo | xargs"))
 	for name, want := range map[string]bool{"libvirt-daemon-system": true, "openssh-client": true, "awscli": false, "mmdebstrap": false} {
 		if slices.Contains(names, name) != want {
 			t.Errorf("an Ubuntu machine gets %s: %v, want %v", name, !want, want)
