@@ -153,7 +153,7 @@ func (v localVolumes) ensureDisk(ctx context.Context, want *agentpb.Volume) (hyp
 		err = v.a.copyCD(ctx, want)
 	case createdFromSnapshot(want):
 		err = v.a.snapshots.createFromSnapshot(ctx, want)
-	case v.a.cfg.Images.InCeph(want.Id): // run in the background, because the image may have to be copied into Ceph first
+	case v.a.cfg.Images.InCeph(want.Id): // copying the image into Ceph may outlast this call, and then continues
 		err = v.a.fetches.waitOrFail(ctx, want.Id, func(ctx context.Context, _ string) error { return driver.Create(ctx, spec) })
 	default:
 		err = driver.Create(ctx, spec)

@@ -43,8 +43,8 @@ type recordKey struct {
 // recordTotals is the aggregated traffic of one record.
 type recordTotals struct {
 	Packets, Bytes uint64
-	Start, End     time.Time
-	Flags          uint8 // the TCP flags of all packets, ORed together
+	Start, End     time.Time // when the traffic was first and last observed
+	Flags          uint8     // the TCP flags of all packets, ORed together
 }
 
 // fieldVersions is the format version that introduced each field. Fields that are not listed are from version 2.
