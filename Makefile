@@ -1,9 +1,10 @@
-# Mica. `make` alone lists what there is.
+# Mica. Run `make` without arguments to list the targets.
 
 GO          ?= go
 STATICCHECK ?= honnef.co/go/tools/cmd/staticcheck@v0.8.2
 PACKAGES    ?= ./...
-# Packages or long tests that run at once. Many tests wait, so three keep two cores busy; more only slow emulated guests down.
+# The number of packages or long tests that run in parallel. Many tests wait, so three keep two cores busy. A higher number
+# only slows down emulated guests.
 TEST_P      ?= 3
 TEST_FLAGS  ?=
 TESTRUN      = $(GO) run ./internal/test/testrun -mica bin/mica -p $(TEST_P) -minutes $(or $(MINUTES),0) -flags "$$TEST_FLAGS"
@@ -85,9 +86,9 @@ bench-publish: guests build ## (root) measure the figures of the manual and the 
 	@deploy/dev/install-packages.sh bench >&2
 	@MICA_TEST_BINARY=$(abspath bin/mica) $(GO) run ./internal/test/bench -publish
 
-# A seed is a cluster of its own under faults and calls that follow from the seed; MICA_SEED=n runs one alone.
+# Each seed runs its own cluster, with faults and calls that are derived from the seed. MICA_SEED=n runs only that seed.
 SEEDS   ?= 1000
-# Real guests: RUNS times a host is cut off, and agents are restarted under GUESTS guests.
+# Tests with real guests: a host is disconnected RUNS times, and agents are restarted while GUESTS guests run.
 RUNS    ?= 100
 GUESTS  ?= 20
 soak soak-all: export MICA_TEST_GROUP = all

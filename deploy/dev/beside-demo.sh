@@ -63,7 +63,7 @@ if ! running "$state/mica.pid"; then
     state=/var/tmp/mica-beside-demo
     run=/run/mica-beside-demo
     dirs=(--data-dir "$state/data" --run-dir "$run" --name-prefix "$prefix")
-    remove_cloud # of a run that was killed
+    remove_cloud # left by a run that was killed
     trap remove_cloud EXIT
     start_cloud
 fi

@@ -1,6 +1,6 @@
 #!/bin/bash
-# Takes back all that demo.sh made on this host: guests, networks, processes, state. The cache of images stays
-# (~/.cache/mica), and so do installed packages, which it lists.
+# Removes everything that demo.sh created on this host: guests, networks, processes and state. It keeps the image cache
+# (~/.cache/mica) and the installed packages, and lists those packages.
 set -euo pipefail
 . "$(dirname "$(readlink -f "$0")")/demo-env.sh"
 if [ "$(id -u)" -ne 0 ]; then echo "demo-down: must be run as root" >&2; exit 1; fi
@@ -19,11 +19,11 @@ if running "$state/mica.pid"; then
     done
 fi
 if ! [ -x "$mica" ]; then make -s -C "$root" build; fi
-# Without libvirtd its guests could not be found.
+# The demo's guests can be found only while libvirtd runs.
 "$root/deploy/dev/host-up.sh"
-# A demo that never started has nothing on the host, and what has its name prefix belongs to another cloud.
+# A demo that never started has nothing on the host. Any resource with its name prefix belongs to another cloud.
 if [ -e "$state/data/agent/host-id" ]; then "$mica" down "${dirs[@]}"; fi
-# libvirt keeps the logs of guests that are gone.
+# libvirt keeps the logs of deleted guests.
 for dir in "$state"/data/instances/i-*; do rm -f "/var/log/libvirt/qemu/$prefix-${dir##*/}.log"; done
 rm -rf --one-file-system "$state" "$run"
 rm -f "$state.key"

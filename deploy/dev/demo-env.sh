@@ -6,25 +6,25 @@ run=${MICA_DEMO_RUN:-/run/mica-demo}
 region=${MICA_DEMO_REGION:-eu-central-1}
 https=${MICA_DEMO_HTTPS:-127.0.0.1:8443}
 http=${MICA_DEMO_HTTP:-127.0.0.1:8080}
-pool=${MICA_DEMO_POOL:-} # of public addresses; empty for Mica's own choice
+pool=${MICA_DEMO_POOL:-} # the pool of public addresses; if empty, Mica chooses it
 mica=$root/bin/mica
 prefix=${MICA_DEMO_PREFIX:-mica}
 dirs=(--data-dir "$state/data" --run-dir "$run" --name-prefix "$prefix")
-# The demo's own AWS configuration: the operator's ~/.aws is left alone.
+# The demo has its own AWS configuration, so it does not change the operator's ~/.aws.
 export AWS_CONFIG_FILE=$state/aws/config AWS_SHARED_CREDENTIALS_FILE=$state/aws/credentials AWS_PROFILE=mica
 export AWS_PAGER= AWS_MAX_ATTEMPTS=2
 unset AWS_ACCESS_KEY_ID AWS_SECRET_ACCESS_KEY AWS_SESSION_TOKEN AWS_DEFAULT_PROFILE AWS_REGION AWS_DEFAULT_REGION AWS_ENDPOINT_URL AWS_CA_BUNDLE
 
-# cloud ARGUMENTS...: runs a command of mica on the demo's own server, and not through a profile.
+# cloud ARGUMENTS...: runs a mica command directly against the demo's server, without a profile.
 cloud() { env -u AWS_PROFILE "$mica" "$@" "${dirs[@]}"; }
 
 # instance_field NAME prints a member of the demo instance's description. It fails if the instance or the member does not exist.
 instance_field() { cloud show demo --json 2> /dev/null | sed -n "s/^  \"$1\": \"\(.*\)\",*$/\1/p" | grep .; }
 
-# The CLI that Debian 12 has (2.9) does not know endpoint_url in a profile yet.
+# Debian 12's AWS CLI (2.9) does not support endpoint_url in a profile.
 aws() { command aws --endpoint-url "https://$https" "$@"; }
 
-# running PID_FILE: the process that demo.sh started is still that one.
+# running PID_FILE: succeeds if the PID still belongs to the process that demo.sh started.
 running() {
     local pid
     pid=$(cat "$1" 2>/dev/null) && [ -n "$pid" ] && tr '\0' ' ' < "/proc/$pid/cmdline" 2>/dev/null | grep -qF -- "--run-dir $run"

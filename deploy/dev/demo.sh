@@ -1,7 +1,7 @@
 #!/bin/bash
-# From a fresh Debian or Ubuntu machine (with Go, git and make) to a Debian guest that its user data has configured, reached by
-# SSH, and by the AWS CLI if the machine has it.
-# Running it again shows what is there and does what is missing. demo-down.sh undoes it.
+# Starts a Debian guest on a fresh Debian or Ubuntu machine that has Go, git and make. User data configures the guest. The
+# script then connects with SSH, and uses the AWS CLI if it is installed.
+# If you run it again, it shows what exists and performs only the missing steps. demo-down.sh undoes it.
 set -euo pipefail
 . "$(dirname "$(readlink -f "$0")")/demo-env.sh"
 if [ "$(id -u)" -ne 0 ]; then echo "demo: must be run as root, because it creates virtual machines and networks" >&2; exit 1; fi
@@ -10,7 +10,7 @@ cd "$root"
 began=$EPOCHREALTIME
 last=$began
 current=
-# step NAME: the step before is done, and NAME begins.
+# step NAME: ends the previous step and begins the step NAME.
 step() {
     finished
     current=$1

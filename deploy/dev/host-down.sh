@@ -1,5 +1,5 @@
 #!/bin/bash
-# Takes back what host-up.sh noted that it changed: the daemons it started (unless guests still run), the group of
+# Reverts the changes that host-up.sh recorded: the daemons that it started (unless guests still run), the group of
 # /dev/kvm, and forwarding. Kernel modules stay loaded.
 set -euo pipefail
 PATH=$PATH:/usr/sbin:/sbin # su without a dash keeps the user's PATH
@@ -9,7 +9,7 @@ if ! [ -d "$notes" ]; then exit 0; fi
 exec 9> "$notes/lock"
 flock 9
 
-# end NAME stops a daemon that we started, if it is still that very one.
+# end NAME stops a daemon that host-up.sh started, if the recorded PID still belongs to that process.
 end() {
     local pid
     pid=$(cat "$notes/$1.pid" 2>/dev/null || true)

@@ -1,6 +1,6 @@
 #!/bin/bash
-# Makes this host ready to run guests: kernel modules, sysctls, the group of /dev/kvm, virtlogd and libvirtd. Changes only
-# what is missing, and notes it under /run/mica-host, so that host-down.sh can take it back. Running it twice is fine.
+# Prepares this host to run guests: kernel modules, sysctls, the group of /dev/kvm, virtlogd and libvirtd. It makes only the
+# necessary changes, and records them under /run/mica-host so that host-down.sh can revert them. It is safe to run twice.
 set -euo pipefail
 PATH=$PATH:/usr/sbin:/sbin # su without a dash keeps the user's PATH
 if [ "$(id -u)" -ne 0 ]; then echo "host-up: must be run as root" >&2; exit 1; fi
@@ -9,7 +9,8 @@ mkdir -p "$notes"
 exec 9> "$notes/lock"
 flock 9
 
-# What a kernel has built in, modprobe does not find and we do not miss; mica doctor looks at what works in the end.
+# modprobe may not find a module that is built into the kernel, so failures are ignored. mica doctor checks what actually
+# works.
 for m in tun bridge vxlan veth ip_set ip_set_hash_ip ip_set_hash_net xt_set nf_conntrack nf_nat ebtables arp_tables; do
     modprobe -q "$m" 2>/dev/null || true
 done
@@ -22,8 +23,8 @@ if [ -e /proc/sys/net/ipv4/ip_forward ] && [ "$(cat /proc/sys/net/ipv4/ip_forwar
     echo 0 > "$notes/ip_forward"
 fi
 
-# libvirt asks QEMU for its abilities as QEMU's own user. When that user may not open /dev/kvm, every start of a guest
-# asks again, for about a minute.
+# libvirt probes QEMU's capabilities as QEMU's own user. If that user cannot open /dev/kvm, libvirt repeats the probe at
+# every start of a guest, which takes about a minute.
 if [ -c /dev/kvm ] && getent group kvm >/dev/null && [ "$(stat -c %G:%a /dev/kvm)" != kvm:660 ] && [ "$(stat -c %a /dev/kvm)" != 666 ]; then
     stat -c '%g %a' /dev/kvm > "$notes/kvm"
     chgrp kvm /dev/kvm
@@ -32,8 +33,8 @@ fi
 
 answers() { said=$(timeout 90 virsh -q -c qemu:///system version 2>&1); }
 
-# daemon NAME starts a daemon that this host does not run, and notes its pid. One in a namespace of its own, such as a
-# lab's, has the name too and does not serve this host.
+# daemon NAME starts a daemon unless this host already runs it, and records its PID. A daemon in another namespace, such as
+# a lab's, has the same name but does not serve this host.
 daemon() {
     local pid
     pid=$(cat "/run/$1.pid" 2>/dev/null || true)

@@ -45,7 +45,7 @@ install() {
     apt-get install -y -q --no-install-recommends -o DPkg::Lock::Timeout=300 -o Dpkg::Use-Pty=0 "${missing[@]}"
 }
 echo "install-packages: installing ${missing[*]}" >&2
-# Index files that are there but old name versions that are gone from the mirror: then update and try once more.
+# Stale index files name versions that the mirror no longer has. In that case, update the index and try once more.
 known=$(apt-cache policy -- "${missing[@]}" 2>/dev/null | grep -c 'Candidate: [^(]' || true)
 if [ "$known" -eq ${#missing[@]} ] && install; then exit 0; fi
 apt-get update -q -o DPkg::Lock::Timeout=300
