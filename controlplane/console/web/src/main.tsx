@@ -20,10 +20,10 @@ function Console(): VNode | null {
   const c = useCloud();
   const [asked, setAsked] = useState(false);
   const [ended, setEnded] = useState(false);
-  const [error, setError] = useState<unknown>(null); // of a sign-in link, or of what an issuer sent
+  const [error, setError] = useState<unknown>(null); // from a sign-in link or an issuer's response
   const begin = (s: Session): void => {
     setEnded(false);
-    // The most used pages are fetched behind the first view, so that they open at once.
+    // The most used pages are prefetched after the first view, so that they open immediately.
     void cloud.begin(s).then(() => Promise.all([import("./pages/instance.tsx"), import("./pages/launch.tsx"), import("./pages/volume-list.tsx")])).catch(() => {});
   };
   useEffect(() => {

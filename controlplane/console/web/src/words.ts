@@ -1,4 +1,4 @@
-/** What the pages say, in one place, so that it can be translated. */
+/** The pages' texts, in one place so that they can be translated. */
 
 const number = new Intl.NumberFormat("en-GB");
 export const count = (n: number): string => number.format(n);
@@ -15,7 +15,7 @@ export function hasWords(wanted: string): (text: string) => boolean {
 
 const clock = new Intl.DateTimeFormat("en-GB", { hour: "2-digit", minute: "2-digit", second: "2-digit" });
 export const timeOf = (at: Date): string => clock.format(at);
-/** A moment in the viewer's zone, for a title: with UTC beside it. */
+/** Formats a time for a tooltip, in the viewer's time zone and in UTC. */
 export const moment = (at: Date): string => `${at.toLocaleString("en-GB")} (${at.toISOString().slice(0, 19).replace("T", " ")} UTC)`;
 
 /** How long ago, in one unit. */

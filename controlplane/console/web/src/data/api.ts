@@ -1,4 +1,4 @@
-/** Calls of the API. The server signs them with what the session's cookie has. */
+/** Calls of the API. The server signs them with the credentials in the session's cookie. */
 import { words } from "../words.ts";
 import { changeSignal } from "./hooks.ts";
 import { Requests, onlyReads } from "./requests.ts";
@@ -8,7 +8,7 @@ import { find, parse, type Element } from "./xml.ts";
 /** An answer's XML as nested values. Members that are lists have one `item` or `member` each. */
 export class Node {
   constructor(private readonly element: Element | undefined) {}
-  /** A member's text; empty if it is not there. */
+  /** Returns a member's text, or an empty string if the member does not exist. */
   text(...path: readonly string[]): string {
     return this.at(...path).element?.text ?? "";
   }
@@ -21,7 +21,7 @@ export class Node {
   get name(): string {
     return this.element?.name ?? "";
   }
-  /** The members of a list that has no element of its own, as in S3. */
+  /** The members of a list that has no enclosing element, as in S3. */
   all(name: string): Node[] {
     return this.list().filter((m) => m.name === name);
   }
@@ -34,7 +34,7 @@ export class Node {
   }
 }
 
-/** What the API refused, or a call that did not reach it. */
+/** An error from the API, or a call that did not reach the API. */
 export class Failure extends Error {
   /** `showsCode` is false for the operator's API, whose messages already name the codes that matter to a reader. */
   constructor(message: string, readonly code: string, readonly status: number, readonly request: string, readonly showsCode = true) {
@@ -57,7 +57,7 @@ export const sleep = (ms: number): Promise<void> => new Promise((next) => setTim
 
 export type Params = Record<string, string | number | boolean | readonly string[] | undefined>;
 
-/** Query parameters as EC2 has them: lists are numbered from 1. */
+/** Query parameters in EC2's format: lists are numbered from 1. */
 export function form(action: string, version: string, params: Params): URLSearchParams {
   const out = new URLSearchParams({ Action: action, Version: version });
   for (const [name, value] of Object.entries(params)) {
@@ -128,7 +128,7 @@ async function fetchPatiently(path: string, init: Init, tries: number): Promise<
     return await fetch(`/console/${path}`, { ...init, headers: { "X-Mica-Console": "1", ...init.headers } });
   } catch {
     if (tries <= 1) throw new Failure(words.failed.unreachable, "", 0, "");
-    await sleep(500); // the network changed, or the server starts again
+    await sleep(500); // the network changed, or the server is restarting
     return fetchPatiently(path, init, tries - 1);
   }
 }
@@ -158,7 +158,7 @@ async function query(region: string, service: string, version: string, action: s
 export const ec2 = (region: string, action: string, params: Params = {}): Promise<Node> => query(region, "ec2", ec2Version, action, params);
 export const ec2Version = "2016-11-15";
 
-/** Makes what calls the actions of another service, and returns their results. */
+/** Returns a function that calls the actions of another service and returns their results. */
 const client = (service: string, version: string) => async (region: string, action: string, params: Params = {}, recorded = params): Promise<Node> =>
   (await query(region, service, version, action, params, recorded)).at(`${action}Result`);
 export const iam = client("iam", "2010-05-08");

@@ -1,4 +1,4 @@
-/** What the pages know of the cloud, kept true by the stream of changes. */
+/** The pages' view of the cloud, which the stream of changes keeps up to date. */
 import { useEffect, useReducer } from "preact/hooks";
 import { ec2, filtered, json, requests, sleep, type Node } from "./api.ts";
 import { changeSignal } from "./hooks.ts";
@@ -85,7 +85,7 @@ export class Cloud {
   hosts: readonly Host[] = [];
   hostsByID = new Map<string, Host>();
   hostsKnown = false;
-  hostOf = new Map<string, string>(); // of instances; the operator alone sees it
+  hostOf = new Map<string, string>(); // by instance; only the operator sees it
   /** The instances of all accounts. It is empty for anyone but the operator. Its tag is empty until the first answer. */
   fleet = noFleet;
   /** Why the last listing of hosts and of the fleet failed. */
@@ -95,8 +95,8 @@ export class Cloud {
   failure: unknown = null;
   live = false;
   heard = new Date();
-  changed = new Set<string>(); // instances that changed while one looks
-  rest = 0; // counts what else changed
+  changed = new Set<string>(); // instances that changed while the page was open
+  rest = 0; // counts the changes of other resources
   refreshed = 0; // counts the changes that this page made
   private operatorLast = Promise.resolve();
   private operatorNext: Promise<void> | null = null;
@@ -159,7 +159,7 @@ export class Cloud {
     announce();
   }
 
-  /** Asks for all instances of all regions, and for hosts once the first of them are shown. */
+  /** Lists the instances of all regions. It lists the hosts after the first instances are shown. */
   private async list(): Promise<void> {
     let hosts: Promise<void> | undefined;
     const found = new Map<string, Instance>();
@@ -240,7 +240,7 @@ export class Cloud {
     }
   }
 
-  /** Asks for some again. What is gone is in no answer. */
+  /** Reloads some instances. The response omits instances that no longer exist. */
   async some(ids: readonly string[]): Promise<void> {
     const found = await this.inAllRegions(async (region) => {
       const page = await ec2(region, "DescribeInstances", filtered({ "instance-id": ids }));
@@ -254,14 +254,16 @@ export class Cloud {
     announce();
   }
 
-  /** Ends the stream while nobody sees the page. A browser opens six connections to a server, and without TLS
-   *  each stream takes one, also that of a page which the back button would show again. */
+  /**
+   * Closes the stream while the page is hidden. A browser opens at most six connections to a server. Without TLS, each stream
+   * uses one connection, including the stream of a page in the back/forward cache.
+   */
   leave(): void {
     this.stream?.close();
     this.stream = null;
   }
 
-  /** Somebody sees the page again. */
+  /** Resumes when the page is visible again. */
   back(): void {
     if (this.session !== null && this.stream === null) this.follow(true);
   }
@@ -272,14 +274,14 @@ export class Cloud {
     stream.onopen = () => {
       this.live = true;
       this.heard = new Date();
-      if (before) void this.all(); // what happened meanwhile was not told
+      if (before) void this.all(); // changes were missed while the stream was closed
       before = true;
       announce();
     };
     stream.onerror = () => {
       this.live = false;
       announce();
-      if (stream.readyState === EventSource.CLOSED) setTimeout(() => this.session !== null && this.stream === stream && this.follow(), before ? 2000 : 30_000); // one that never began is refused, as a rule
+      if (stream.readyState === EventSource.CLOSED) setTimeout(() => this.session !== null && this.stream === stream && this.follow(), before ? 2000 : 30_000); // a stream that never opened was usually refused
     };
     stream.onmessage = (event: MessageEvent<string>) => {
       const news = JSON.parse(event.data) as News;
@@ -296,7 +298,7 @@ export class Cloud {
 
 export const cloud = new Cloud();
 
-const unseen = 5000; // a glance at another tab ends nothing
+const unseen = 5000; // a brief switch to another tab does not close the stream
 let leaving: ReturnType<typeof setTimeout> | undefined;
 document.addEventListener("visibilitychange", () => {
   clearTimeout(leaving);
@@ -306,11 +308,11 @@ document.addEventListener("visibilitychange", () => {
 addEventListener("pagehide", () => cloud.leave());
 addEventListener("pageshow", () => cloud.back());
 
-/** Draws a component again whenever something is new. */
+/** Draws a component again after each change. */
 export function useCloud(): Cloud {
   const [, again] = useReducer((n: number, _: void) => n + 1, 0);
   useChanges();
-  useEffect(() => { // ages grow
+  useEffect(() => { // keeps the displayed ages current
     const timer = setInterval(() => again(), 20_000);
     return () => clearInterval(timer);
   }, []);

@@ -1,10 +1,10 @@
-/** The servers that keep the state, asked each second while somebody looks. */
+/** The servers that store the state. They are polled every second while a page shows them. */
 import { hasCode, json } from "./api.ts";
 import { cloud } from "./cloud.ts";
 import { useLoaded } from "./hooks.ts";
 import type { Cluster } from "./types.gen.ts";
 
-/** It is "alone" if there is one server, "lost" while this server hears from too few, and null if it is unknown. */
+/** It is "alone" if there is one server, "lost" while this server has no quorum, and null if it is unknown. */
 export type ClusterState = Cluster | "alone" | "lost" | null;
 
 async function load(): Promise<ClusterState> {

@@ -1,15 +1,15 @@
-/** Signing in where an OpenID Connect issuer vouches for people. It sends them back here with a token, in the part of the address that stays in the browser. */
+/** Sign-in through an OpenID Connect issuer. The issuer redirects back with a token in the URL fragment, which stays in the browser. */
 import { json } from "./api.ts";
 import { words } from "../words.ts";
 import { fromBase64, randomHex } from "./encoding.ts";
 import type { Session } from "./types.gen.ts";
 
-/** What was asked for, until the issuer sends the browser back. */
+/** The sign-in request, which is stored until the issuer redirects back. */
 interface Asked { readonly state: string; readonly nonce: string; readonly Account: string; readonly Role: string }
 
 const key = "issuer";
 
-/** Leaves for the issuer. */
+/** Redirects the browser to the issuer. */
 export async function leaveFor(Account: string, Role: string): Promise<void> {
   const to = await json<{ at: string; client: string }>(`issuer?${new URLSearchParams({ account: Account, role: Role })}`);
   const asked: Asked = { state: randomHex(16), nonce: randomHex(16), Account, Role };
@@ -21,12 +21,12 @@ export async function leaveFor(Account: string, Role: string): Promise<void> {
 
 interface Claims { readonly nonce?: string }
 
-/** What a token says. The server checks who signed it. */
+/** Reads a token's claims. The server verifies the signature. */
 function claimsOf(token: string): Claims {
   return JSON.parse(new TextDecoder().decode(fromBase64(token.split(".")[1] ?? ""))) as Claims;
 }
 
-/** Signs in with what the issuer sent; null if the browser does not come from one. */
+/** Signs in with the issuer's token. Returns null if no issuer redirected the browser here. */
 export function comeBack(hash: string): Promise<Session> | null {
   const sent = new URLSearchParams(hash.slice(1)), token = sent.get("id_token"), failed = sent.get("error_description") ?? sent.get("error");
   if (token === null && failed === null) return null;

@@ -1,4 +1,4 @@
-/** SSH keys made here: the private half is in a file that the browser saves, and never leaves it otherwise. */
+/** Generates SSH keys in the browser. The private key leaves the page only as a downloaded file. */
 import { fromBase64, toBase64 } from "./encoding.ts";
 
 const text = new TextEncoder();
@@ -12,7 +12,7 @@ const join = (...parts: readonly Uint8Array[]): Uint8Array<ArrayBuffer> => {
   return out;
 };
 const number = (n: number): Uint8Array => new Uint8Array([n >>> 24, n >>> 16, n >>> 8, n]);
-/** A string as SSH has it: its length, then its bytes. */
+/** A string in SSH's encoding: its length, then its bytes. */
 const field = (b: Uint8Array | string): Uint8Array => {
   const bytes = typeof b === "string" ? text.encode(b) : b;
   return join(number(bytes.length), bytes);
@@ -27,7 +27,7 @@ interface KeyPair {
 export const pastedSuffix = "pasted-key";
 export const isPasted = (name: string): boolean => name.includes(`-${pastedSuffix}`);
 
-/** Browsers make keys on pages by HTTPS, and from the machine itself. */
+/** Browsers generate keys only on pages that are served over HTTPS or from localhost. */
 export const canMakeKeys = (): boolean => window.isSecureContext;
 
 export async function makeKey(comment: string): Promise<KeyPair> {
@@ -46,7 +46,7 @@ export async function makeKey(comment: string): Promise<KeyPair> {
   };
 }
 
-/** Has the browser save a file. */
+/** Saves a file as a browser download. */
 export function save(name: string, content: string): void {
   const link = document.createElement("a");
   link.href = URL.createObjectURL(new Blob([content], { type: "application/x-pem-file" }));

@@ -1,4 +1,4 @@
-/** The course of docs/lab.md, taken apart for the page that shows it beside the live system. */
+/** Parses the course in docs/lab.md for the page that shows it beside the live system. */
 import manual from "../../../../../docs/lab.md";
 
 export type Block = { readonly kind: "text" | "command" | "output"; readonly text: string };
@@ -6,10 +6,10 @@ interface Lesson { readonly id: string; readonly title: string; readonly blocks:
 
 const command = /^(mica|aws|curl|alias|cat|ssh) /;
 
-/** Examples begin with what one types; the rest is what it prints. */
+/** An example begins with the command to type. The rest is the command's output. */
 function example(lines: readonly string[]): Block[] {
   const out: { kind: "command" | "output"; text: string }[] = [];
-  let until = ""; // a command goes on to the end of its document, or after a backslash
+  let until = ""; // a command continues to the end of its here-document, or after a backslash
   for (const line of lines) {
     const last = out.at(-1);
     if (until !== "" && last !== undefined) {
@@ -45,6 +45,6 @@ const sections = manual.split(/^## /m).slice(1).map((s): Lesson => {
   return { id: title.toLowerCase().replace(/[^a-z]+/g, "-"), title: title.charAt(0).toUpperCase() + title.slice(1), blocks: blocksOf(s.slice(end)) };
 });
 
-/** How to bring a lab up. */
+/** The instructions for starting a lab. */
 export const before = sections[0];
 export const lessons: readonly Lesson[] = sections.filter((_, n) => (manual.match(/^## .*/gm)?.[n] ?? "").startsWith("## Exercise "));

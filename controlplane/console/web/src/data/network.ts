@@ -1,11 +1,11 @@
-/** What networks are made of, as the map draws it. */
+/** The parts of networks that the map draws. */
 import { ec2, type Node } from "./api.ts";
 import { ipv4BlocksOf, ipv6BlocksOf } from "./ipv6.ts";
 import { words } from "../words.ts";
 
 const w = words.network;
 
-/** A way out of a VPC, or to a part of it that is no subnet. */
+/** A route target: an exit from a VPC, or a part of the VPC other than a subnet. */
 export interface Way { readonly id: string; readonly name: string; readonly kind: string }
 
 export interface Subnet {
@@ -16,7 +16,7 @@ export interface Subnet {
   readonly ipv6: string;
   readonly zone: string;
   readonly free: string;
-  /** Ids of the ways that its routes lead to, and of those whose target is gone. */
+  /** The IDs of its route targets, and of the targets that no longer exist. */
   readonly ways: readonly string[];
   readonly lost: readonly string[];
 }
@@ -30,10 +30,10 @@ export interface Vpc {
   readonly ways: readonly Way[];
 }
 
-/** What people call parts of networks, by id, as far as they were looked at. */
+/** The names of the network resources that have been loaded, by ID. */
 const called = new Map<string, string>();
 
-/** The names of a region's networks. They are asked for once, unless somebody looks at the map. */
+/** The names of a region's networks. They are loaded only once, unless the map is open. */
 export async function namesOf(region: string): Promise<(id: string) => string> {
   if (called.size === 0) await networksOf(region);
   return (id) => called.get(id) || id;
@@ -44,7 +44,7 @@ const order = Object.keys(w.ways);
 
 const ipv6Of = (subnet: Node): string => ipv6BlocksOf(subnet)[0] ?? "";
 
-/** A table's targets, except the network itself; those that are gone apart. */
+/** Returns a route table's targets, except the local route. Targets that no longer exist are returned separately. */
 function routesOf(table: Node | undefined, ipv6: boolean): { ways: readonly string[]; lost: readonly string[] } {
   const ways = new Set<string>(), lost = new Set<string>();
   for (const r of table?.list("routeSet") ?? []) {

@@ -1,4 +1,4 @@
-/** A packet's way, by EC2's reachability analysis. */
+/** A packet's path, from EC2's reachability analysis. */
 import { ec2, filtered, sleep, type Node } from "./api.ts";
 import { type Instance } from "./cloud.ts";
 import { randomHex } from "./encoding.ts";
@@ -14,7 +14,7 @@ export interface Way {
   readonly hops: readonly Hop[];
   /** Why it does not arrive. */
   readonly stops: readonly string[];
-  /** No rule of the destination's groups lets it in, and nothing else is in its way so far. */
+  /** No rule of the destination's security groups allows the packet, and nothing else has blocked it so far. */
   readonly closed: boolean;
 }
 
@@ -74,14 +74,14 @@ export async function tryPacket({ region, source, destination, protocol, port }:
   }
 }
 
-/** The internet gateway of a VPC: what stands for the internet. */
+/** The internet gateway of a VPC, which represents the internet. */
 export async function gatewayOf(region: string, vpc: string): Promise<string> {
   const id = (await ec2(region, "DescribeInternetGateways", filtered({ "attachment.vpc-id": vpc }))).list("internetGatewaySet")[0]?.text("internetGatewayId") ?? "";
   if (id === "") throw new Error(w.noGateway);
   return id;
 }
 
-/** Lets one sender in, and no other. */
+/** Allows inbound traffic from only one sender. */
 export function letIn(to: Instance, from: Instance | null, protocol: string, port: string): Promise<Node> {
   const GroupId = groupToOpen(to), number = protocol === "icmp" ? -1 : Number(port);
   if (to.address !== "" && from?.address !== "") {

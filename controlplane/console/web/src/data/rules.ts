@@ -1,4 +1,4 @@
-/** Rules of security groups and of network ACLs: which of them another one covers. */
+/** Determines which rules of security groups and network ACLs are covered by other rules. */
 
 export interface Rule {
   readonly id: string;
@@ -26,7 +26,7 @@ function block(text: string): Block | null {
   return { bits, of: 128, at: all.reduce((n, x) => (n << 16n) | BigInt(`0x${x}`), 0n) };
 }
 
-/** Whether a's peers are all among b's. Groups and lists are their own alone, or anybody's. */
+/** Whether all of a's peers are among b's. A group or prefix list is covered only by itself, or by the range of all addresses. */
 function within(a: string, b: string, dualStack = false): boolean {
   if (a === b) return true;
   const x = block(a), y = block(b);
@@ -36,15 +36,15 @@ function within(a: string, b: string, dualStack = false): boolean {
 }
 
 const everything = (r: Rule): boolean => r.protocol === "-1" || r.from === -1;
-/** ICMP has a type and a code where others have a range of ports. */
+/** ICMP has a type and a code instead of a port range. */
 const icmp = (r: Rule): boolean => r.protocol.startsWith("icmp") || r.protocol === "1" || r.protocol === "58";
 const ports = (a: Rule, b: Rule): boolean =>
   b.protocol === "-1" || a.protocol === b.protocol && (everything(b) || !everything(a) && (icmp(a) ? a.from === b.from && (b.to === -1 || a.to === b.to) : a.from >= b.from && a.to <= b.to));
 
-/** Whether b lets through, or stops, all that a does. */
+/** Whether b allows or denies every packet that a does. */
 export const covers = (b: Rule, a: Rule, dualStack = false): boolean => a.egress === b.egress && ports(a, b) && within(a.peer, b.peer, dualStack);
 
-/** Whether there is a packet that both are about. */
+/** Whether any packet matches both rules. */
 export function overlap(a: Rule, b: Rule): boolean {
   const shared = a.protocol === "-1" || b.protocol === "-1" || a.protocol === b.protocol && (everything(a) || everything(b) || (icmp(a) ? a.from === b.from : a.from <= b.to && b.from <= a.to));
   return a.egress === b.egress && shared && (within(a.peer, b.peer) || within(b.peer, a.peer));

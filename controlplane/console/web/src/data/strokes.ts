@@ -1,4 +1,4 @@
-/** Texts as strokes on a keyboard: a guest's screen has no clipboard. */
+/** Converts text to keystrokes, because a guest's screen has no clipboard. */
 
 export interface Key { readonly code: string; readonly symbol: number }
 interface Stroke extends Key { readonly shift: boolean }
@@ -9,7 +9,7 @@ export const keys = {
   escape: code("Escape", 0xff1b), tab: code("Tab", 0xff09), print: code("PrintScreen", 0xff61), f1: code("F1", 0xffbe), f2: code("F2", 0xffbf), f4: code("F4", 0xffc1),
 } as const;
 
-/** A US keyboard's keys, with what each gives alone and with Shift. */
+/** The keys of a US keyboard, with their characters without and with Shift. */
 const board: readonly (readonly [codes: readonly string[], plain: string, shifted: string])[] = [
   [["Backquote", ..."1234567890".split("").map((d) => `Digit${d}`), "Minus", "Equal"], "`1234567890-=", "~!@#$%^&*()_+"],
   [[..."QWERTYUIOP".split("").map((l) => `Key${l}`), "BracketLeft", "BracketRight", "Backslash"], "qwertyuiop[]\\", "QWERTYUIOP{}|"],

@@ -1,4 +1,4 @@
-/** A launch as the tools write it. */
+/** Writes a launch as code for other tools. */
 import type { LANOrder } from "./lans.ts";
 import type { Numbering } from "./numbering.ts";
 import { portText, type Ports } from "./ports.ts";

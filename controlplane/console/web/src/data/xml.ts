@@ -1,4 +1,4 @@
-/** Reads the API's answers. The browser's own parser makes a document of each, which takes it fourteen times as long. */
+/** Parses the API's responses. The browser's parser builds a document for each response, which takes fourteen times as long. */
 
 export interface Element {
   readonly name: string;
@@ -8,11 +8,11 @@ export interface Element {
 
 const named: Readonly<Record<string, string>> = { lt: "<", gt: ">", amp: "&", quot: '"', apos: "'" };
 
-/** A text as it was meant. There are no other names than XML's own five. */
+/** Decodes the entities in a text. Only XML's five predefined entity names occur. */
 const plain = (text: string): string =>
   text.includes("&") ? text.replace(/&(?:#x([0-9a-f]+)|#(\d+)|(\w+));/gi, (all, hex?: string, decimal?: string, name?: string) => (name !== undefined ? (named[name] ?? all) : String.fromCodePoint(hex !== undefined ? parseInt(hex, 16) : Number(decimal)))) : text;
 
-/** Returns the root. Answers have neither comments nor anything else than elements with texts or members. */
+/** Returns the root element. Responses contain only elements with text or child elements, and no comments. */
 export function parse(text: string): Element {
   const above: Element = { name: "", text: "", members: [] };
   const open = [above];
@@ -36,7 +36,7 @@ export function parse(text: string): Element {
   return above.members[0] ?? above;
 }
 
-/** The first element of a name, wherever it is. */
+/** Returns the first element with a name, at any depth. */
 export function find(e: Element, name: string): Element | undefined {
   if (e.name === name) return e;
   for (const m of e.members) {

@@ -1,4 +1,4 @@
-/** The command that does what was last done on a page, or else the command that gives what the page shows. */
+/** Shows the equivalent command of the last action on a page, or else the command that prints the page's data. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { json, useRequests } from "../data/api.ts";

@@ -1,4 +1,4 @@
-/** What is around every page: the navigation, the search box, the equivalent command, and the state of the connection. */
+/** The frame around every page: the navigation, the search box, the equivalent command, and the state of the connection. */
 import type { ComponentChildren, VNode } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { json } from "../data/api.ts";
@@ -37,7 +37,7 @@ function SearchBox(): VNode {
   );
 }
 
-/** Who is signed in. The account's name is what the next sign-in needs. */
+/** Shows the signed-in user, and the account's name, which the user needs for the next sign-in. */
 function Identity({ session: s }: { session: Session }): VNode {
   const person = s.person ?? s.user, account = s.account_name ?? s.account;
   const leave = (): void => void json("session", "DELETE").then(() => cloud.end());

@@ -1,4 +1,4 @@
-/** One's account: what was done in it, one's password and MFA, its limits, and where one is signed in. */
+/** The user's own account: its audit log, password and MFA, limits, and sessions. */
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { unlimited } from "../data/accounts.ts";
@@ -83,7 +83,7 @@ export const Quotas = (): VNode => (
   </>
 );
 
-/** What a browser calls itself, as people call it. */
+/** Converts a User-Agent string to the browser's common name. */
 const browser = (agent: string): string => agent.match(/(Firefox|Edg|OPR|Chrome|Safari)\//)?.[1]?.replace("Edg", "Edge").replace("OPR", "Opera") ?? agent.slice(0, 40);
 const system = (agent: string): string => agent.match(/Android|iPhone|iPad|Windows|Mac OS X|Linux/)?.[0] ?? "";
 

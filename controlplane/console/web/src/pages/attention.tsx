@@ -1,4 +1,4 @@
-/** For the home page: what will go wrong if nobody looks, and what was done last. A listing that fails is a warning too. */
+/** For the home page: problems that need attention, and recent activity. A listing that fails is also a warning. */
 import type { VNode } from "preact";
 import { cloudwatch, ec2, json, messageOf, target } from "../data/api.ts";
 import { lookupEvents, type Details, type Event } from "../data/audit.ts";

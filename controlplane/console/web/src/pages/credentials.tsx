@@ -1,4 +1,4 @@
-/** A user's password, MFA devices and access keys, on the user's page and on one's own Security tab. */
+/** A user's password, MFA devices and access keys, on the user's page and on the signed-in user's Security tab. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { cloud } from "../data/cloud.ts";
@@ -15,7 +15,7 @@ import { accessKeys, common, mfa, passwords } from "../words/access.ts";
 
 const opener = (form: Form): VNode => <button class="btn small" onClick={() => openForm(form)}>{form.action}…</button>;
 
-/** The password of a user whom one administers, or root's own. */
+/** The password of a user as an administrator sees it, or root's own password. */
 export function Password({ user }: { user: string }): VNode {
   const [login, failure] = useAnswer(() => loginProfile(user));
   const [rules = ""] = useAnswer(passwordRules);

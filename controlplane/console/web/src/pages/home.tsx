@@ -13,9 +13,9 @@ import { Meter, Part, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { count, plural, since, states, words } from "../words.ts";
 import { Empty } from "./instances.tsx";
 
-/** Up to so many instances of a kind are written out by name; more are squares. */
+/** Up to this many instances of a kind are shown by name. More are shown as squares. */
 const written = 12;
-/** Of more than so many, the first have squares: those that need somebody come first. */
+/** At most this many instances get a square. Instances that need attention come first. */
 const squares = 400;
 
 export function Home(): VNode {
@@ -93,7 +93,7 @@ const Single = ({ i }: { i: Instance }): VNode => (
   </li>
 );
 
-/** Instances that are alike in name are one kind: web-1 and web-2 are web. */
+/** Groups instances by the stem of their names: web-1 and web-2 are of the kind web. */
 function kinds(all: readonly Instance[]): [string, Instance[]][] {
   const by = new Map<string, Instance[]>();
   for (const i of all) {

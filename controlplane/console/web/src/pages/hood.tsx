@@ -1,4 +1,4 @@
-/** What an instance is made of, layer by layer, each with the command that shows the same on its host. For the operator. */
+/** The layers of an instance, each with the command that shows the layer on its host. For the operator. */
 import type { ComponentChildren, VNode } from "preact";
 import { json } from "../data/api.ts";
 import type { Instance } from "../data/cloud.ts";

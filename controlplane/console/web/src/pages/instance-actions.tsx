@@ -9,7 +9,7 @@ import { Dialog, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { go } from "../parts/route.ts";
 import { words } from "../words.ts";
 
-/** What can be done with instances. Each region is asked once. */
+/** The actions on instances. An action sends one request to each region. */
 export function Actions({ on, gone }: { on: readonly Instance[]; gone?: () => void }): VNode {
   const [busy, error, run] = useWork();
   const [ending, end] = useState(false);

@@ -94,7 +94,7 @@ function Output({ i }: { i: Instance }): VNode {
   );
 }
 
-/** What the last start took, step by step. */
+/** The duration of each step of the last start. */
 function LastStart({ i }: { i: Instance }): VNode {
   const [start] = useLoaded(() => json<Start>(`starts/${i.id}`), [i, useCloud().changed], { keep: true });
   const steps = start?.steps ?? [];

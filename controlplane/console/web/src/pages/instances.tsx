@@ -18,7 +18,7 @@ import { columns, hostOf, instancesAsCSV } from "./instance-columns.tsx";
 
 const w = words.instances;
 
-/** Leads to the first instance, by way of an image if there is none. */
+/** Guides the user to launch a first instance, and to get an image first if there is none. */
 export function Empty(): VNode {
   const c = useCloud();
   const someImages = async (r: string): Promise<unknown[]> => (await ec2(r, "DescribeImages", { MaxResults: 5 })).list("imagesSet");
@@ -54,7 +54,7 @@ export function Instances(): VNode {
     const by = columns[sort.replace("-", "")]?.value;
     return by === undefined ? list : sortedBy(list, by, sort.startsWith("-"));
   }, [c.instances, c.hostOf, c.troubles, find, sort, /cpu|memory/.test(sort) && loads]);
-  const selected = shown.filter((i) => chosen.has(i.id)); // never what one does not see
+  const selected = shown.filter((i) => chosen.has(i.id)); // hidden rows are never selected
   return (
     <>
       <div class="head"><h1>{w.title}</h1><span class="quiet">{w.where}</span>{c.session?.operator === true && <a href={fleetLink()}>{w.allAccounts}</a>}</div>

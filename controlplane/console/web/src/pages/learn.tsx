@@ -15,7 +15,7 @@ import { Servers } from "./servers.tsx";
 
 const w = learnWords;
 
-/** A sentence of the manual: its code and stress are kept, its links are words. */
+/** Renders a sentence of the manual. Code and emphasis are kept, and links become plain text. */
 function Sentence({ text }: { text: string }): VNode {
   const parts = text.replace(/\[([^\]]+)\]\([^)]+\)/g, "$1").split(/(`[^`]+`|\*[^*\s][^*]*\*)/);
   return <p>{parts.map((p) => (p.startsWith("`") ? <code>{p.slice(1, -1)}</code> : /^\*.+\*$/.test(p) ? <em>{p.slice(1, -1)}</em> : p))}</p>;
@@ -66,7 +66,7 @@ export const Learn = (): VNode => (
   </>
 );
 
-/** The state as short texts, one for each thing that can change; what differs from the last look is an event. */
+/** The state as short texts, one for each thing that can change. A difference from the previous state is an event. */
 function facts(c: Cloud, of: ClusterState): ReadonlyMap<string, string> {
   const out = new Map<string, string>();
   if (of === "lost") out.set("leader", w.nobody);

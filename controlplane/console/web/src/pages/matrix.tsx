@@ -1,4 +1,4 @@
-/** Who reaches whom: each group of instances with each, and with the internet. */
+/** The reachability matrix between all groups of instances and the internet. */
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { json } from "../data/api.ts";

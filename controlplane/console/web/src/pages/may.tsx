@@ -1,4 +1,4 @@
-/** May somebody do something, and why: decided as a real call would be. For the operator. */
+/** Shows whether a principal may perform an action, and why. It uses the same evaluation as a real call. For the operator. */
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
 import { json } from "../data/api.ts";

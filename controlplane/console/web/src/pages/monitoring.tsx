@@ -53,13 +53,13 @@ export const Dashboards = (): VNode => (
   <List main global title={dashboards.title} none={dashboards.none} columns={[["Name"], ["Age", "p2"]]} create={[createDashboard]} load={dashboardRows} />
 );
 
-/** A dashboard's body is what somebody wrote: any member may be missing, or of another type. */
+/** A user wrote the dashboard's body, so any member may be missing or have another type. */
 type Written = Readonly<Record<string, unknown>>;
 const object = (value: unknown): Written => (typeof value === "object" && value !== null ? (value as Written) : {});
 const array = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 const text = (value: unknown): string | undefined => (typeof value === "string" ? value : undefined);
 
-/** Reads a widget's metrics. "." repeats what the row above has at its place, and "..." all that is left out. */
+/** Reads a widget's metrics. "." repeats the value at the same position in the previous row, and "..." repeats all omitted values. */
 function linesOf(widget: Written): (Query & { label: string; visible: boolean })[] {
   let above: readonly string[] = [];
   return array(widget["metrics"]).map((row, n) => {

@@ -13,9 +13,9 @@ import { Packet } from "./packet.tsx";
 
 const w = words.network;
 
-/** So many ways out of a VPC are lines; further ones are listed in words. */
+/** Up to this many route targets of a VPC are drawn as lines. The rest are listed as text. */
 const lines = 4;
-/** Up to so many instances of a subnet are written out by name, and so many have a square each. */
+/** The maximum numbers of a subnet's instances that are shown by name, and that get their own square. */
 const written = 6, squares = 200;
 
 export function NetworkMap(): VNode {
@@ -51,7 +51,7 @@ interface PartProps { readonly v: Vpc; readonly inside: ReadonlyMap<string, read
 
 function Part({ v, inside, wide, from, to, way }: PartProps): VNode {
   const first = v.subnets.findIndex((s) => s.id === from?.subnet), last = v.subnets.findIndex((s) => s.id === to?.subnet);
-  /** Where a row is on the packet's way down or up the map. */
+  /** A row's position on the packet's path through the map. */
   const on = (n: number): string => {
     const ends = `${n === first ? " begins" : ""}${n === last ? " ends" : ""}`;
     if (first < 0 || last < 0 || first === last) return ends;
@@ -94,7 +94,7 @@ function Row({ v, s, n, on, list, rails, ends, way }: RowProps): VNode {
   );
 }
 
-/** A square for each instance; where there are too many, one for several, which shows the one that needs somebody most. */
+/** Draws a square for each instance. If there are too many, each square covers several and shows the most urgent state. */
 function Squares({ list, ends, to }: { list: readonly Instance[]; ends: readonly (Instance | undefined)[]; to: string }): VNode {
   const each = Math.ceil(list.length / squares);
   const parts = Array.from({ length: Math.ceil(list.length / each) }, (_, n) => list.slice(n * each, (n + 1) * each));

@@ -1,4 +1,4 @@
-/** A packet to try: whether it arrives, by what way, and what stops it. */
+/** Tests a packet: whether it arrives, its path, and what blocks it. */
 import type { VNode } from "preact";
 import { useEffect, useId, useState } from "preact/hooks";
 import { cloud, useCloud, type Instance } from "../data/cloud.ts";
@@ -14,7 +14,7 @@ import { words } from "../words.ts";
 
 const w = words.reach;
 
-/** Finds an instance by what people know of it; null is the internet. */
+/** Finds the instance that the user's text identifies. Null means the internet. */
 function whom(text: string): Instance | null | undefined {
   const t = text.trim();
   if (t === "" || t === w.internet) return null;
@@ -40,14 +40,14 @@ function Pick({ label, value, set }: { label: string; value: string; set: (to: s
 }
 
 interface Props {
-  /** Where it is to go, if that is not asked. */
+  /** The destination, if the form does not ask for it. */
   readonly to?: Instance;
-  /** Counts what may have changed the way. */
+  /** Counts the changes that may affect the path. */
   readonly changes: number;
   readonly onWay?: (way: Way | null) => void;
 }
 
-/** The query is in the address, for links. */
+/** The query is kept in the URL, so that it can be linked to. */
 export function Packet({ to, changes, onWay }: Props): VNode {
   const query = useRoute().searchParams;
   const from = query.get("from") ?? "", target = to?.id ?? query.get("to") ?? "", port = query.get("port") ?? "22", protocol = query.get("protocol") ?? "tcp";
@@ -57,7 +57,7 @@ export function Packet({ to, changes, onWay }: Props): VNode {
     setWay(next);
     onWay?.(next);
   };
-  useEffect(() => told(null), [from, target, port, protocol, changes]); // it may be another way now
+  useEffect(() => told(null), [from, target, port, protocol, changes]); // the path may have changed
   const ask = async (): Promise<void> => {
     await cloud.whole();
     const source = known(from), end = known(target);

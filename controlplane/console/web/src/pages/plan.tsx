@@ -1,4 +1,4 @@
-/** What the server says of a launch form while it is filled in. */
+/** The server's preview of a launch while the user fills in the form. */
 import type { VNode } from "preact";
 import { ec2Version, form, type Params } from "../data/api.ts";
 import { money } from "../data/money.ts";
@@ -31,7 +31,7 @@ interface PlanProps {
   readonly quiet: boolean;
 }
 
-/** What would be made and where, or why nothing would. */
+/** Shows what the launch would create and where, or why it would fail. */
 export function Plan({ region, params, takes, names, quiet }: PlanProps): VNode {
   const [made, error] = useTypedAnswer<LaunchPlan>(`plan/${region}`, form("RunInstances", ec2Version, params));
   return (

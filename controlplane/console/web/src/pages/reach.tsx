@@ -1,4 +1,4 @@
-/** Who reaches an instance: its groups' rules as sentences, to open and close ports, and a packet to try. */
+/** Access to an instance: its security group rules as sentences, controls that open and close ports, and a packet test. */
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { ec2, filtered, type Node } from "../data/api.ts";

@@ -1,4 +1,4 @@
-/** Security groups and network ACLs, to be edited: rules that change nothing are marked. */
+/** The editors of security groups and network ACLs. They mark rules that have no effect. */
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { ec2, filtered, type Node } from "../data/api.ts";
@@ -16,7 +16,7 @@ import { plural, words } from "../words.ts";
 
 const w = words.rules;
 
-/** A rule as it is shown, and what it is worth beside the others. */
+/** A rule as it is shown, and its effect given the other rules. */
 interface Line extends Rule { readonly title: string; readonly what: string; readonly note: string; readonly mark: string; readonly idle: boolean; readonly allows: boolean; readonly remove?: () => Promise<unknown> }
 
 const number = (text: string): number => (text === "" ? -1 : Number(text));
@@ -33,7 +33,7 @@ function portsOf(r: Rule): string {
   return r.from === -1 ? r.protocol : words.reach.port(r.protocol, String(r.from), String(r.to));
 }
 
-/** What a form asks for: a protocol, a port or two, and whom. */
+/** The form's fields: a protocol, a port or port range, and a peer. */
 interface Given { readonly protocol: string; readonly from: string; readonly to: string; readonly peer: string; readonly note: string; readonly number: string; readonly allow: boolean }
 
 function Side({ title, lines, busy, remove, add, acl }: { title: string; lines: readonly Line[]; busy: boolean; remove: (l: Line) => void; add: (g: Given) => void; acl: boolean }): VNode {
@@ -62,14 +62,14 @@ function Side({ title, lines, busy, remove, add, acl }: { title: string; lines: 
   );
 }
 
-/** Finds the region of something by asking all. */
+/** Finds the region of a resource by querying all regions. */
 async function find(regions: readonly string[], ask: (region: string) => Promise<Node | undefined>): Promise<{ region: string; node: Node } | null> {
   const all = await Promise.all(regions.map(async (region) => ({ region, node: await ask(region).catch(() => undefined) })));
   const found = all.find((x) => x.node !== undefined);
   return found?.node === undefined ? null : { region: found.region, node: found.node };
 }
 
-/** What both editors have: what there is, what goes on, and a look again after each change. */
+/** The state that both editors share. It loads the rules, tracks the running action, and reloads after each change. */
 function useEditor(look: (regions: readonly string[]) => Promise<void>): { readonly busy: boolean; readonly error: unknown; readonly act: (f: () => Promise<unknown>, warning?: string) => void; readonly remove: (l: Line, warning?: string) => void } {
   const c = useCloud();
   const regions = c.regions;
@@ -102,7 +102,7 @@ export function Group({ id }: { id: string }): VNode {
     const dualStack = await isDualStack(g.region, g.node.text("vpcId"));
     const who = (peer: string): string => (called.has(peer) ? words.reach.members(called.get(peer) ?? peer) : rangeText(peer));
     setGroup({ region: g.region, name: g.node.text("groupName"), what: g.node.text("groupDescription"), lines: rules.map((r): Line => {
-      const by = rules.find((o) => o !== r && covers(o, r, dualStack) && (!covers(r, o, dualStack) || o.id < r.id)); // of two that are the same, one stays
+      const by = rules.find((o) => o !== r && covers(o, r, dualStack) && (!covers(r, o, dualStack) || o.id < r.id)); // of two identical rules, only one is marked
       return { ...r, title: who(r.peer), what: portsOf(r), allows: true, idle: true, mark: !dualStack && ipv6Only(r) ? w.ipv6 : by === undefined ? "" : w.covered(`${who(by.peer)} ${portsOf(by)}`), remove: () => ec2(g.region, r.egress ? "RevokeSecurityGroupEgress" : "RevokeSecurityGroupIngress", { GroupId: id, SecurityGroupRuleId: [r.id] }) };
     }) });
   });

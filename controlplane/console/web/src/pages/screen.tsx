@@ -1,4 +1,4 @@
-/** A guest's screen, with its keyboard and mouse. It is loaded when it is looked at. */
+/** A guest's screen, with its keyboard and mouse. This module is loaded on demand. */
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import type RFB from "@novnc/novnc";
@@ -10,16 +10,16 @@ import { GuestHead, ReadOnly, refused, socketTo } from "./terminal.tsx";
 
 const w = words.screen;
 
-/** What browsers and desktops keep for themselves. */
+/** The key combinations that browsers and desktops intercept. */
 const special: Record<string, readonly Key[]> = {
   "Ctrl Alt Del": [keys.control, keys.alt, keys.delete], "Ctrl Alt F1": [keys.control, keys.alt, keys.f1], "Ctrl Alt F2": [keys.control, keys.alt, keys.f2],
   "Alt Tab": [keys.alt, keys.tab], "Alt F4": [keys.alt, keys.f4], Super: [keys.super], Esc: [keys.escape], Print: [keys.print],
 };
 
-/** Between two strokes: a keyboard's memory is short, and what does not fit is lost. */
+/** The pause between two keystrokes. A keyboard's buffer is small, and keystrokes that overflow it are lost. */
 const pause = 25;
 
-/** The reason that the server gives, without what the page says already. */
+/** The server's reason, without the part that the page already shows. */
 const sentence = (reason: string): string => reason.replace(/^[a-z ]*the screen of \S+: /, "").replace(/^./, (c) => c.toUpperCase());
 
 function press(screen: RFB, chord: readonly Key[]): void {
@@ -101,7 +101,7 @@ export function Screen({ id, otherwise }: { id: string; otherwise: VNode }): VNo
   );
 }
 
-/** Types a text in the user's place. */
+/** Types a text on behalf of the user. */
 function Paste({ screen, done }: { screen: { readonly current: RFB | null }; done: () => void }): VNode {
   const [text, setText] = useState("");
   const [left, setLeft] = useState(0);

@@ -9,7 +9,7 @@ const w = words.servers;
 
 const role = (s: Server): keyof typeof w.roles => (!s.Healthy ? "silent" : s.Leader ? "leads" : s.Voter ? "follows" : s.InRaft ? "standby" : "joining");
 
-/** The servers, who leads them, and how much of the log each has. */
+/** Shows the servers, the leader, and each server's position in the log. */
 export function Servers({ of }: { of: ClusterState }): VNode | null {
   if (of === null) return null;
   if (typeof of === "string") return <Part title={w.title}><p class={of === "lost" ? "notice bad" : "quiet"}>{w[of]}</p></Part>;

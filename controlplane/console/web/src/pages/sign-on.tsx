@@ -1,4 +1,4 @@
-/** Single sign-on with the organization's provider. The server checks everything; this page only leaves, and offers the accounts. */
+/** Single sign-on with the organization's provider. The server does all checks. This page only redirects and lists the accounts. */
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { json } from "../data/api.ts";

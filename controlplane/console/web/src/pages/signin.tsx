@@ -37,7 +37,7 @@ function KeyForm({ label, then }: Props): VNode {
 
 const help: Readonly<Record<string, string>> = { Account: w.accountHelp, User: w.userHelp, NewPassword: w.freshHelp };
 
-/** By password. What else is wanted, a code or a new password, is asked for when the server says so. */
+/** Sign-in with a password. The form asks for an MFA code or a new password when the server requires it. */
 function PasswordForm({ label, then }: Props): VNode {
   const link = new URLSearchParams(location.search); // a sign-in link that an administrator copied
   const [given, setGiven] = useState({ Account: link.get("account") ?? "", User: link.get("user") ?? "", Password: "", Code: "", NewPassword: "" });
@@ -74,7 +74,7 @@ function PasswordForm({ label, then }: Props): VNode {
   );
 }
 
-/** By an issuer that the account trusts: it has the password, and Mica sees none. */
+/** Sign-in through an issuer that the account trusts. The issuer checks the password, and Mica never sees it. */
 function IssuerForm(): VNode {
   const account = useRef<HTMLInputElement>(null), role = useRef<HTMLInputElement>(null);
   const [busy, error, send] = useSubmit(() => leaveFor(account.current?.value.trim() ?? "", role.current?.value.trim() ?? ""));
@@ -88,7 +88,7 @@ function IssuerForm(): VNode {
   );
 }
 
-/** All ways, one at a time. */
+/** Offers all sign-in methods, and shows one at a time. */
 export function Ways(p: Props): VNode {
   const [way, go] = useState<"user" | "key" | "issuer">("user");
   const [signOn] = useLoaded(() => json<SignOn>("sso"), []);

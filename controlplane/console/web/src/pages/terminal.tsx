@@ -1,4 +1,4 @@
-/** A guest's serial console. It is loaded when it is looked at. */
+/** A guest's serial console. This module is loaded on demand. */
 import type { ComponentChildren, VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { words } from "../words.ts";
@@ -6,7 +6,7 @@ import { settingWords } from "../words/instance-settings.ts";
 
 const w = words.instance;
 
-/** The code that the server closes a socket with when there is nothing behind it. */
+/** The WebSocket close code that the server sends when there is nothing to connect to. */
 export const refused = 4000;
 const noSerialPort = 4002;
 
@@ -28,7 +28,10 @@ export function socketTo(part: "serial" | "screen", id: string): WebSocket {
   return socket;
 }
 
-/** What is above a guest's serial console and its screen: the way from one to the other. The guest gets every key but Ctrl-], which leads back here. */
+/**
+ * The bar that switches between a guest's serial console and its screen. The guest gets every key except Ctrl-], which returns
+ * the focus to this bar.
+ */
 export function GuestHead({ id, tab, state, children }: { id: string; tab: "serial" | "screen"; state: string; children: ComponentChildren }): VNode {
   const head = useRef<HTMLElement>(null);
   useEffect(() => {
@@ -46,7 +49,7 @@ export function GuestHead({ id, tab, state, children }: { id: string; tab: "seri
   return <header ref={head}>{way(`/instances/${id}`, w.serial, tab === "serial")}{way(`/instances/${id}/screen`, words.screen.title, tab === "screen")}<span class="state" role="status">{state}</span><span class="push row">{children}</span></header>;
 }
 
-/** xterm.js writes its styles into style elements, which our policy does not let act. Here they become sheets of the page's own. */
+/** xterm.js writes its styles into style elements, which the CSP blocks. This converts them to the page's own style sheets. */
 function styled(page: Document): Document {
   return new Proxy(page, {
     get(target, name): unknown {
@@ -94,7 +97,7 @@ export function Terminal({ id, otherwise }: Props): VNode {
       const size = new ResizeObserver(() => fit.fit());
       size.observe(box);
       let socket: WebSocket;
-      let past = false; // what the guest said before: programs that asked the terminal something there wait no more
+      let past = false; // replayed output: programs that queried the terminal in it no longer wait for an answer
       term.parser.registerCsiHandler({ final: "n" }, () => past);
       term.parser.registerCsiHandler({ final: "c" }, () => past);
       // SeaBIOS turns line wrapping off (ESC [?7l), and many guests never turn it on again.

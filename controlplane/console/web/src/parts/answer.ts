@@ -12,6 +12,6 @@ export const useAnswer = <T>(load: () => Promise<T>): Loaded<T> => useLoaded(loa
 export const useResource = <T>(load: () => Promise<T | undefined>, polled = false): Loaded<T | null> =>
   useLoaded(async () => (await load()) ?? null, [useCloud().rest], { keep: true, pause: () => (polled ? 5000 : null) });
 
-/** Asks about a text once the typing pauses, and keeps the answer to the newest one. */
+/** Sends a request for a text when the typing pauses, and keeps the response for the newest text. */
 export const useTypedAnswer = <T>(path: string, body: URLSearchParams | string): Loaded<T> =>
   useLoaded(() => postBody<T>(path, body), [path, String(body)], { delay: 300 });

@@ -1,4 +1,4 @@
-/** What lists have in their cells. */
+/** The components for the cells of lists. */
 import type { VNode } from "preact";
 import { cloud } from "../data/cloud.ts";
 import { moment, since } from "../words.ts";

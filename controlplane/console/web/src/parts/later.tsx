@@ -1,4 +1,4 @@
-/** A part of the pages that is loaded when it is looked at. */
+/** Loads a part of the console on demand. */
 import type { ComponentType, VNode } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
 import { Failure, json } from "../data/api.ts";
@@ -9,7 +9,8 @@ export function Later<P extends object>({ load, with: props }: { load: () => Pro
   const [away, setAway] = useState(false);
   useLayoutEffect(() => {
     let timer = 0, left = false;
-    // A part that does not come is of an older version of Mica, or the server is away. Either way a reload helps, once the server answers.
+    // A part fails to load if it belongs to an older version of Mica, or if the server is unreachable. In both cases a
+    // reload helps, once the server responds.
     const reload = (): void => void json("session").then(() => left || location.reload(), (e: unknown) => {
       if (e instanceof Failure && e.status === 401) location.reload();
       setAway(true);

@@ -31,24 +31,24 @@ export interface Row {
 
 interface Props {
   readonly title: string;
-  /** The list is what its page is about, so it has the page's heading. */
+  /** The list is the page's main content, so it has the page's heading. */
   readonly main?: boolean;
   readonly none: string;
-  /** Each column's name, and from which width on it is left out. */
+  /** Each column's name, and the width at which the column is hidden. */
   readonly columns: readonly (readonly [name: string, kind?: string])[];
   readonly load: (region: string) => Promise<readonly Row[]>;
   readonly more?: ComponentChildren;
   /** Forms that create such resources. Each has a button beside the title. */
   readonly create?: readonly Form[];
-  /** IAM is one for all regions. */
+  /** The resources are global, as in IAM. */
   readonly global?: boolean;
-  /** What the stream of changes does not announce is asked for every few seconds, or at this interval in milliseconds. */
+  /** Polls resources that the stream of changes does not announce, every few seconds or at this interval in milliseconds. */
   readonly polled?: boolean | number;
   /** The rows are one page of many, so filtering or sorting them would mislead. */
   readonly paged?: boolean;
 }
 
-/** Under which name the address keeps a list's filter. */
+/** The name of the URL parameter that holds a list's filter. */
 export const filterOf = (title: string): string => title.toLowerCase().replace(/\W+/g, "-");
 
 /** A list with more than `few` rows has tools. A list with more than `long` rows draws only the visible rows. */
@@ -100,7 +100,7 @@ export function List({ title, main = false, none, columns: own, load: loadOwn, m
     const matches = (rows ?? []).map((row) => ({ ...row, texts: row.cells.map(textOf) })).filter((row) => has(`${row.id} ${row.texts.join(" ")}`));
     return by < 0 ? matches : sortedBy(matches, (row) => valueOf(row.cells[by]), sort.startsWith("-"));
   }, [rows, find, sort]);
-  const selected = shown.filter((row) => chosen.has(row.id)); // never what one does not see
+  const selected = shown.filter((row) => chosen.has(row.id)); // hidden rows are never selected
   const common = (selected[0]?.actions ?? []).filter((action) => action.singleRow !== true && selected.every((row) => row.actions.some((x) => x.name === action.name)));
   const act = (action: Action): void => {
     if (action.sure === undefined) run(async () => void await action.run().finally(() => count((n) => n + 1)));

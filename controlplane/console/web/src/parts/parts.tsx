@@ -70,7 +70,7 @@ export function Tick({ label, on, set }: { label: string; on: boolean; set: (on:
   return <label class="row"><input type="checkbox" class="check" checked={on} onChange={(e) => set(e.currentTarget.checked)} />{label}</label>;
 }
 
-/** A dialog of the browser's own: it keeps the keyboard inside, and Esc closes it. */
+/** A native dialog element. It traps the keyboard focus, and Esc closes it. */
 export function Dialog({ label, onClose, children }: { label: string; onClose?: () => void; children: ComponentChildren }): VNode {
   const ref = useRef<HTMLDialogElement>(null);
   useEffect(() => ref.current?.showModal(), []);

@@ -1,4 +1,4 @@
-/** Where one is: the address, which links, Back and a reload keep. */
+/** The current location. It is kept in the URL, so links, Back and a reload preserve it. */
 import { requests } from "../data/api.ts";
 import { changeSignal } from "../data/hooks.ts";
 
@@ -32,7 +32,7 @@ export function useRoute(): URL {
   return new URL(location.href);
 }
 
-/** A part of the address that a page keeps there, such as its filter. */
+/** A value that a page keeps in the URL, such as its filter. */
 export function setQuery(name: string, value: string): void {
   const url = new URL(location.href);
   if (value === "") url.searchParams.delete(name);

@@ -1,4 +1,4 @@
-/** A table of any length that scrolls with the page, so that Back and a reload find their place. Only what is seen is drawn. */
+/** A table of any length that scrolls with the page, so that Back and a reload restore the position. Only visible rows are drawn. */
 import type { ComponentChildren, VNode } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 

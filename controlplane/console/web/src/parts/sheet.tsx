@@ -1,18 +1,18 @@
-/** What makes a table behave like a spreadsheet. */
+/** The helpers that make a table behave like a spreadsheet. */
 import { type VNode } from "preact";
 import { useState } from "preact/hooks";
 import { words } from "../words.ts";
 import { Tick } from "./parts.tsx";
 import { setQuery, useRoute } from "./route.ts";
 
-/** A column's heading. The order is kept in the address, under `name`: ascending, descending, or as usual. */
+/** A column's heading. The sort order is kept in the URL under `name`: ascending, descending, or the default. */
 export function Heading({ name, column, title, kind }: { name: string; column: string; title: string; kind: string }): VNode {
   const sort = useRoute().searchParams.get(name);
   const state = sort === column ? "ascending" : sort === `-${column}` ? "descending" : undefined;
   return <th class={kind} {...(state === undefined ? {} : { "aria-sort": state })}><button class="sorts" onClick={() => setQuery(name, state === "ascending" ? `-${column}` : state === "descending" ? "" : column)}>{title}</button></th>;
 }
 
-/** Which columns of a table somebody wants, remembered by the browser, and the menu to choose them. The first one stays. */
+/** The columns that the user has chosen, and the menu to choose them. The browser remembers the choice. The first column is always shown. */
 export function useColumns(table: string, all: readonly string[], off: readonly string[] = []): [shown: (title: string) => boolean, menu: VNode] {
   const key = `mica-hidden-${table}`;
   const [hidden, setHidden] = useState<readonly string[]>(() => localStorage.getItem(key)?.split("\n") ?? off);
@@ -29,7 +29,7 @@ export function useColumns(table: string, all: readonly string[], off: readonly 
   )];
 }
 
-/** The rows that are selected, and what selects one more or one less. */
+/** The selected rows, and the function that selects or deselects a row. */
 export function useChoice(): [chosen: ReadonlySet<string>, toggle: (id: string) => void, choose: (ids: readonly string[]) => void] {
   const [chosen, set] = useState<ReadonlySet<string>>(new Set());
   const toggle = (id: string): void => set((was) => {
