@@ -10,7 +10,7 @@ import (
 // of them may be the source address that another machine sees in this host's requests.
 func (c *Config) hostAddresses() []string {
 	if c.Kernel == nil {
-		return nil // a simulated host has no addresses of its own
+		return nil // a simulated host has no addresses
 	}
 
 	all, err := net.InterfaceAddrs()
