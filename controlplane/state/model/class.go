@@ -46,3 +46,11 @@ type ClassMember struct {
 	// Subject is the issuer and the subject, with a space between them, of the person who uses the account with single sign-on.
 	Subject string `since:"20"`
 }
+
+// AccountLink is the unused sign-in link of an account outside a class, such as a teacher's.
+type AccountLink struct {
+	Account string
+	// Hash is the SHA-256, in hexadecimal, of the code in the link.
+	Hash    string
+	Expires time.Time
+}

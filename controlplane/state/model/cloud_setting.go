@@ -24,6 +24,9 @@ const (
 
 	CreditsCount   = "count"
 	CreditsEnforce = "enforce"
+
+	MachineAccessLink = "link"
+	MachineAccessAny  = "any"
 )
 
 // The options.
@@ -38,7 +41,12 @@ var (
 		About:  "Whether a burstable instance in the mode standard is slowed down when it has no CPU credits",
 		Values: []string{CreditsCount, CreditsEnforce},
 	}
+	OptionMachineAccess = CloudOption{
+		Name:   "machine-access",
+		About:  "Which of the operator's console sessions may install packages and use the machines' disks and files",
+		Values: []string{MachineAccessLink, MachineAccessAny},
+	}
 )
 
 // CloudOptions lists all options, by name.
-var CloudOptions = []CloudOption{OptionCPUCredits, OptionDataVolumes}
+var CloudOptions = []CloudOption{OptionCPUCredits, OptionDataVolumes, OptionMachineAccess}

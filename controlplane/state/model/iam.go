@@ -123,6 +123,8 @@ type ConsoleSession struct {
 	Person  string `since:"20,optional"` // who has signed in with single sign-on
 	// Grant has the encrypted credentials of `mica login`, until that command fetches them.
 	Grant string `since:"20"`
+	// FromLink says that the session began with a link from `mica console-login`, which only root on a server can create.
+	FromLink bool `since:"25,optional"`
 }
 
 // SessionKey seals the session tokens of temporary credentials. The credentials themselves are not stored in rows.

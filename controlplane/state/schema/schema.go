@@ -6,7 +6,7 @@ package schema
 
 // Newest is the newest schema that this program knows. Raise it for a new table, a new field or a new meaning of a field,
 // unless the newest schema has not been released.
-const Newest = 24
+const Newest = 25
 
 // A Feature is something that a schema added.
 type Feature struct{ since int }
@@ -160,4 +160,9 @@ var (
 	PinnedInputs     = Feature{24} // a stack's version records its nested templates and its imported values
 	UnknownResults   = Feature{24} // a Config rule can lack the data for a single resource
 	AutomationParts  = Feature{24} // the runbook and the earlier steps of an execution have their own rows
+
+	Problems      = Feature{25} // the problems that the leader has seen, and where it announces them
+	MigrationJobs = Feature{25} // jobs that follow a migration
+	AccountLinks  = Feature{25} // sign-in links for accounts outside a class
+	LinkSessions  = Feature{25} // console sessions that record a sign-in with `mica console-login`
 )

@@ -31,6 +31,9 @@ var (
 	ClassMembersByClass = by(ClassMembers, "class", func(r *model.ClassMember) string { return r.Class })
 	ClassMembersByLink  = unique(ClassMembers, "link", func(r *model.ClassMember) string { return r.LinkHash })
 
+	AccountLinks       = Define("account_links", byOperator, func(r *model.AccountLink) string { return r.Account }).Since(25)
+	AccountLinksByHash = unique(AccountLinks, "hash", func(r *model.AccountLink) string { return r.Hash })
+
 	SingleSignOn = Define("single_sign_on", byOperator, func(r *model.SingleSignOn) string { return r.ID }).Since(20)
 
 	// CourseSteps has the progress of each account in the course. Resetting an account keeps these rows.
