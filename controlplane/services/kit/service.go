@@ -17,6 +17,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/quota"
 	"github.com/micacloud/mica/controlplane/monitor/alarm"
 	"github.com/micacloud/mica/controlplane/monitor/metric"
+	"github.com/micacloud/mica/controlplane/monitor/problem"
 	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/services/kit/authref"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -52,6 +53,8 @@ type Service struct {
 	Gauges func(store.Reader, metric.Gauge)
 	// Findings checks the delegations and references that the service has stored. It may be nil.
 	Findings func(ctx context.Context, tx *store.Tx) []Finding
+	// Problems reports the service's failed or endangered work. Every service with loops or jobs needs it.
+	Problems problem.Source
 	// Quotas are shown and raised by Service Quotas and by `mica quota`.
 	Quotas []quota.Quota
 	// Policies are the AWS managed policies that are named after this service.
