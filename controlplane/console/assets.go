@@ -35,13 +35,20 @@ var assets = sync.OnceValue(func() map[string]asset {
 	return out
 })
 
+func contentType(name string) string {
+	if path.Ext(name) == ".woff2" { // Go knows this type only if the machine has /etc/mime.types
+		return "font/woff2"
+	}
+	return mime.TypeByExtension(path.Ext(name))
+}
+
 func send(w http.ResponseWriter, r *http.Request, name string) {
 	a, ok := assets()[name]
 	if !ok {
 		http.NotFound(w, r)
 		return
 	}
-	w.Header().Set("Content-Type", mime.TypeByExtension(path.Ext(name)))
+	w.Header().Set("Content-Type", contentType(name))
 	w.Header().Set("Vary", "Accept-Encoding")
 	b := a.plain
 	if strings.Contains(r.Header.Get("Accept-Encoding"), "gzip") {

@@ -27,7 +27,7 @@ const page = `<!doctype html>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width">
 <title>Mica</title>
-<link rel="icon" href="data:,">
+<link rel="icon" href="/console/%s">
 <link rel="stylesheet" href="/console/%s">
 <script type="module" src="/console/%s"></script>%s
 <div id="console"></div>
@@ -77,16 +77,17 @@ func run(check bool) error {
 // bundle returns the files of dist, and NOTICE with the licences of what is in them.
 func bundle() (map[string][]byte, error) {
 	out := api.Build(api.BuildOptions{
-		EntryPointsAdvanced: []api.EntryPoint{{InputPath: "web/src/main.tsx", OutputPath: "main"}},
+		EntryPointsAdvanced: []api.EntryPoint{{InputPath: "web/src/main.tsx", OutputPath: "main"}, {InputPath: "web/src/favicon.svg", OutputPath: "favicon"}},
 		Outdir:              "dist", Bundle: true, Splitting: true, Format: api.FormatESModule, Target: api.ES2022, Platform: api.PlatformBrowser,
 		MinifySyntax: true, MinifyWhitespace: true, MinifyIdentifiers: true, JSX: api.JSXAutomatic, JSXImportSource: "preact",
-		Loader: map[string]api.Loader{".md": api.LoaderText}, EntryNames: "[name]-[hash]", ChunkNames: "part-[hash]", PublicPath: "/console", LegalComments: api.LegalCommentsNone, Charset: api.CharsetUTF8, LogLevel: api.LogLevelWarning,
+		Loader:     map[string]api.Loader{".md": api.LoaderText, ".woff2": api.LoaderFile, ".svg": api.LoaderCopy},
+		EntryNames: "[name]-[hash]", ChunkNames: "part-[hash]", PublicPath: "/console", LegalComments: api.LegalCommentsNone, Charset: api.CharsetUTF8, LogLevel: api.LogLevelWarning,
 	})
 	if len(out.Errors) > 0 {
 		return nil, fmt.Errorf("%d errors", len(out.Errors))
 	}
 	files := map[string][]byte{}
-	var script, style string
+	var script, style, icon string
 	for _, f := range out.OutputFiles {
 		name := filepath.Base(f.Path)
 		switch {
@@ -94,6 +95,8 @@ func bundle() (map[string][]byte, error) {
 			script = name
 		case strings.HasPrefix(name, "main-") && strings.HasSuffix(name, ".css"):
 			style = name
+		case strings.HasPrefix(name, "favicon-"):
+			icon = name
 		}
 		files["dist/"+name] = f.Contents
 	}
@@ -101,7 +104,7 @@ func bundle() (map[string][]byte, error) {
 	for _, m := range imported.FindAllSubmatch(files["dist/"+script], -1) {
 		early += fmt.Sprintf("\n<link rel=\"modulepreload\" href=%q>", m[1])
 	}
-	files["dist/index.html"] = fmt.Appendf(nil, page, style, script, early)
+	files["dist/index.html"] = fmt.Appendf(nil, page, icon, style, script, early)
 	var err error
 	files["NOTICE"], err = notice()
 	return files, err
@@ -166,10 +169,13 @@ func packages() error {
 
 // licences lists the licence files of the bundled packages, by the package that the pages import.
 var licences = map[string][]string{
-	"preact":           {"LICENSE"},
-	"@xterm/xterm":     {"LICENSE"},
-	"@xterm/addon-fit": {"LICENSE"},
-	"@novnc/novnc":     {"LICENSE.txt", "docs/LICENSE.MPL-2.0", "vendor/pako/LICENSE"},
+	"uplot":                      {"LICENSE"},
+	"lucide":                     {"LICENSE"},
+	"@fontsource-variable/inter": {"LICENSE"},
+	"preact":                     {"LICENSE"},
+	"@xterm/xterm":               {"LICENSE"},
+	"@xterm/addon-fit":           {"LICENSE"},
+	"@novnc/novnc":               {"LICENSE.txt", "docs/LICENSE.MPL-2.0", "vendor/pako/LICENSE"},
 }
 
 func notice() ([]byte, error) {

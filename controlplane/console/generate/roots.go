@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/console"
 	"github.com/micacloud/mica/controlplane/console/equivalent"
 	"github.com/micacloud/mica/controlplane/maintenance"
+	"github.com/micacloud/mica/controlplane/monitor/problem"
 	"github.com/micacloud/mica/controlplane/services/course"
 	"github.com/micacloud/mica/controlplane/services/iam"
 	"github.com/micacloud/mica/controlplane/state/consensus"
@@ -97,6 +98,8 @@ type roots struct {
 	BackupRestored backup.Restored
 
 	// The console's own routes.
+	Problems         problem.List
+	Problem          problem.Problem
 	Session          console.Welcome
 	Visit            console.Visit
 	SignOn           console.SignOn

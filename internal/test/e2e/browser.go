@@ -102,14 +102,12 @@ func (b *Browser) Launch() {
 	b.click(`//*[contains(@class, "plan")]//button[contains(@class, "main")][not(@disabled)]`)
 }
 
-// click waits for a visible element with the XPath what, and clicks it.
+// click waits for an element with the XPath what that is visible or in a menu, and clicks it.
 func (b *Browser) click(what string) {
 	b.m.t.Helper()
 	b.Do(chromedp.Poll(fmt.Sprintf(`(() => {
 		const all = document.evaluate(%q, document, null, XPathResult.ORDERED_NODE_SNAPSHOT_TYPE);
-		const e = Array.from({ length: all.snapshotLength }, (_, n) => all.snapshotItem(n)).find((e) => e.checkVisibility());
-		e?.click();
-		return e !== undefined;
+		return `+pressFirst+`(Array.from({ length: all.snapshotLength }, (_, n) => all.snapshotItem(n)));
 	})()`, what), nil, chromedp.WithPollingInterval(50*time.Millisecond), chromedp.WithPollingTimeout(0)))
 }
 

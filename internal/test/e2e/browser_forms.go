@@ -32,26 +32,34 @@ func (b *Browser) until(what, function string, args ...any) {
 	}))
 }
 
-// open clicks an entry of the main navigation, after it has expanded the entry's group.
+// open goes to a page through the main navigation. It first opens the page's group, or the page More.
 func (b *Browser) open(page string) {
 	b.m.t.Helper()
 	b.until("the page "+page, `(page) => {
-		const link = [...document.querySelectorAll("nav[aria-label=Main] li a")].find((a) => a.textContent === page);
+		const links = [...document.querySelectorAll("nav[aria-label=Main] li a, .directory a")];
+		const link = links.findLast((a) => a.textContent === page);
 		const hidden = link?.closest("ul[hidden]");
-		(hidden?.previousElementSibling ?? link)?.click();
+		(hidden?.previousElementSibling ?? link ?? links.find((a) => a.pathname === "/more"))?.click();
 		return link !== undefined && !hidden;
 	}`, page)
 }
 
-// ClickInRow clicks a button or link in the first table row or list item that contains a text.
+// pressFirst is a function for the page. It clicks the first visible element of a list. If there is none, it clicks the first
+// element that is in a menu, after it has opened that menu.
+const pressFirst = `((all) => {
+	const opener = (e) => e.closest("[popover]")?.previousElementSibling;
+	const e = all.find((e) => e.checkVisibility()) ?? all.find((e) => opener(e)?.checkVisibility());
+	if (e !== undefined && !e.checkVisibility()) opener(e).click();
+	e?.click();
+	return e !== undefined;
+})`
+
+// ClickInRow clicks a button or link in the first table row or list item that contains a text. It may be in the row's menu.
 func (b *Browser) ClickInRow(row, button string) {
 	b.m.t.Helper()
-	b.until(fmt.Sprintf("%q in the row %q", button, row), `(row, button) => {
-		const e = [...document.querySelectorAll("#page :is(tr, li) :is(button, a)")].find((e) =>
-			!e.disabled && e.checkVisibility() && e.textContent.trim() === button && e.closest("tr, li").innerText.includes(row));
-		e?.click();
-		return e !== undefined;
-	}`, row, button)
+	b.until(fmt.Sprintf("%q in the row %q", button, row), `(row, button) => `+pressFirst+`(
+		[...document.querySelectorAll("#page :is(tr, li) :is(button, a)")].filter((e) =>
+			!e.disabled && e.textContent.trim() === button && e.closest("tr, li").innerText.includes(row)))`, row, button)
 }
 
 // Set enters a value in the field with a label, in the open dialog if there is one. A select takes the first option
@@ -92,6 +100,12 @@ func (b *Browser) send(pairs []string) (refusal string) {
 		b.Set(pairs[n], pairs[n+1])
 	}
 	b.until("the dialog's fields to be valid", `() => document.querySelector("dialog[open] form").checkValidity()`)
+	b.until("the dialog's preview", `() => document.querySelector("dialog[open] :is(.outcome .main:enabled, .preview > .error)") !== null`)
+	b.Do(chromedp.Evaluate(`document.querySelector("dialog[open] .preview > .error")?.innerText ?? ""`, &refusal))
+	if refusal != "" {
+		return refusal
+	}
+
 	var title string
 	b.Do(chromedp.Evaluate(`document.querySelector("dialog[open]").ariaLabel`, &title))
 	b.Inspect("dialog " + title)

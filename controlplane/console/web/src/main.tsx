@@ -1,12 +1,16 @@
 import { render, type VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import "@xterm/xterm/css/xterm.css";
+import "uplot/dist/uPlot.min.css";
 import "./tokens.css";
 import "./components.css";
+import "./frame.css";
+import "./layout.css";
 import "./pages.css";
 import { json, onSessionEnd } from "./data/api.ts";
 import { cloud, useCloud } from "./data/cloud.ts";
 import { comeBack } from "./data/issuer.ts";
+import "./data/theme.ts";
 import type { Session } from "./data/types.gen.ts";
 import { endVisit } from "./data/visit.ts";
 import { Router, publicPage } from "./frame/router.tsx";

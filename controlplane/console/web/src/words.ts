@@ -15,8 +15,14 @@ export function hasWords(wanted: string): (text: string) => boolean {
 
 const clock = new Intl.DateTimeFormat("en-GB", { hour: "2-digit", minute: "2-digit", second: "2-digit" });
 export const timeOf = (at: Date): string => clock.format(at);
+
+const days = new Intl.DateTimeFormat("en-GB", { day: "numeric", month: "short", year: "numeric" });
+const minutes = new Intl.DateTimeFormat("en-GB", { hour: "2-digit", minute: "2-digit" });
+/** The console's one format of a date, such as "5 Jan 2027", in the viewer's time zone. */
+export const dateOnly = (at: Date): string => days.format(at);
+export const dateTime = (at: Date): string => `${dateOnly(at)}, ${minutes.format(at)}`;
 /** Formats a time for a tooltip, in the viewer's time zone and in UTC. */
-export const moment = (at: Date): string => `${at.toLocaleString("en-GB")} (${at.toISOString().slice(0, 19).replace("T", " ")} UTC)`;
+export const moment = (at: Date): string => `${dateOnly(at)}, ${timeOf(at)} (${at.toISOString().slice(0, 19).replace("T", " ")} UTC)`;
 
 /** How long ago, in one unit. */
 export function since(at: Date, now = Date.now()): string {
@@ -40,11 +46,20 @@ export const words = {
   showAll: "Show all",
   moreRequests: (n: number) => `This is incomplete: the action had ${plural(n, "more request")}.`,
   close: "Close",
+  loading: "Loading",
+  actionsOf: (name: string) => `Actions: ${name}`,
+  ago: (time: string) => `${time} ago`,
+  severities: { critical: "Critical", warning: "Warning", notice: "Notice" },
+  more: { title: "More" },
+  theme: { title: "Theme", system: "System", light: "Light", dark: "Dark" },
   form: {
     back: "Back",
     region: "Region",
     cancel: "Cancel", stop: "Stop",
     done: "Done",
+    checkAgain: "Check again",
+    restored: "Your earlier input was restored.",
+    startOver: "Start over",
     noChoices: "There is nothing to choose from yet.",
     selectOne: (label: string) => `${label}: select at least one.`,
     undoing: "Removing what was created",

@@ -1879,6 +1879,31 @@ export interface BackupRestored {
   readonly "notes"?: ReadonlyArray<string>;
 }
 
+export interface Problems {
+  readonly "problems": ReadonlyArray<Problem> | null;
+  readonly "counts": Readonly<Record<string, number>> | null;
+}
+
+export interface Problem {
+  readonly "id": string;
+  readonly "kind": string;
+  readonly "severity": string;
+  readonly "account"?: string;
+  readonly "account_name"?: string;
+  readonly "region"?: string;
+  readonly "subject"?: string;
+  readonly "title": string;
+  readonly "cause": string;
+  readonly "since"?: string;
+  readonly "page"?: string;
+  readonly "remedy": {
+    readonly "label": string;
+    readonly "command": string;
+    readonly "form"?: string;
+  };
+  readonly "muted"?: boolean;
+}
+
 export interface Session {
   readonly "account": string;
   readonly "user": string;

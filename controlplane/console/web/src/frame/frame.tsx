@@ -1,9 +1,10 @@
 /** The frame around every page: the navigation, the search box, the equivalent command, and the state of the connection. */
+import { Plus, Search } from "lucide";
 import type { ComponentChildren, VNode } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { json } from "../data/api.ts";
 import { cloud, useCloud } from "../data/cloud.ts";
 import type { Session } from "../data/types.gen.ts";
+import { Icon } from "../parts/icon.tsx";
 import { Later } from "../parts/later.tsx";
 import { Mark } from "../parts/mark.tsx";
 import { ErrorMessage } from "../parts/parts.tsx";
@@ -15,6 +16,7 @@ import type { Route } from "../registry/routing.ts";
 import { timeOf, words } from "../words.ts";
 import { Navigation } from "./navigation.tsx";
 import { useShortcuts } from "./shortcuts.ts";
+import { UserMenu } from "./user-menu.tsx";
 import { VisitBanner } from "./visit-banner.tsx";
 
 /** The pages that are incomplete if instances cannot be listed. */
@@ -32,22 +34,10 @@ function SearchBox(): VNode {
   };
   return (
     <form class="finding" role="search" onSubmit={search}>
+      <Icon of={Search} />
       <input class="find" name="q" type="search" autocomplete="off" aria-label={words.find} placeholder={words.find} aria-keyshortcuts="/ Control+K" />
+      <kbd class="p2" aria-hidden="true">/</kbd>
     </form>
-  );
-}
-
-/** Shows the signed-in user, and the account's name, which the user needs for the next sign-in. */
-function Identity({ session: s }: { session: Session }): VNode {
-  const person = s.person ?? s.user, account = s.account_name ?? s.account;
-  const leave = (): void => void json("session", "DELETE").then(() => cloud.end());
-  return (
-    <>
-      <a class="quiet cut" href="/account" title={words.signedIn(s.user, s.account)}>
-        {person !== account && <><bdi>{person}</bdi> · </>}<b><bdi>{account}</bdi></b>
-      </a>
-      <button class="btn plain" onClick={leave}>{words.signOut}</button>
-    </>
   );
 }
 
@@ -67,11 +57,13 @@ export function Frame({ route: { page, address }, session, children }: { route: 
   return (
     <div class="frame">
       <a class="btn skip" href="#page">{words.toPage}</a>
-      <Navigation pages={visible} current={page.group === undefined ? parent : page}><Identity session={session} /></Navigation>
+      <Navigation pages={visible} current={page.group === undefined ? parent : page} />
       <header class="bar">
         <SearchBox />
-        <span class="push row p2"><Identity session={session} /></span>
-        {path !== "/launch" && <a class="btn main" href="/launch">{words.launch}</a>}
+        <span class="push row">
+          {path !== "/launch" && <a class="btn" href="/launch"><Icon of={Plus} />{words.launch}</a>}
+          <UserMenu session={session} pages={visible} />
+        </span>
       </header>
       <main class="page" id="page" data-address={address} tabIndex={-1} ref={main}>
         {session.visit !== undefined && <VisitBanner of={session.visit} />}

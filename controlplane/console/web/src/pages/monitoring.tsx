@@ -83,7 +83,7 @@ function Metrics({ widget, region, period }: { widget: Written; region: string; 
     const results = data.filter((r) => r.id === l.id);
     return results.length > 1 ? results : results.map((r) => ({ ...r, label: l.label }));
   });
-  return <div><Graph title={text(widget["title"]) ?? ""} lines={drawn} shown={figure.format} /><ErrorMessage of={error} /></div>;
+  return <div><Graph title={text(widget["title"]) ?? ""} period={period} lines={drawn} shown={figure.format} /><ErrorMessage of={error} /></div>;
 }
 
 export function Dashboard({ name }: { name: string }): VNode {

@@ -3,19 +3,20 @@ import type { ComponentChildren, VNode } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { messageOf, requests } from "../data/api.ts";
 import { cloud } from "../data/cloud.ts";
+import { useLoaded } from "../data/hooks.ts";
 import { words } from "../words.ts";
-import { FormInput, initialValue } from "./form-fields.tsx";
-import { Values, choicesOf, onOpenForm, openForm, type Form, type FormField, type Value, type Work } from "./form.ts";
+import { draftKey, forgetDrafts, keepDraft, takeDraft, type Entered } from "./form-draft.ts";
+import { FormInput } from "./form-fields.tsx";
+import { Values, choicesOf, initialValue, onOpenForm, openForm, type Form, type FormField, type Value, type Work } from "./form.ts";
+import { Loading } from "./layout.tsx";
 import { Dialog, Meter, ErrorMessage, useWork } from "./parts.tsx";
-
-type Entered = Readonly<Record<string, Value | undefined>>;
 
 /** Returns the fields that are shown, and their values. A field's `when` sees only the shown fields above it. */
 function shownFields(form: Form, entered: Entered): [FormField[], Values] {
   const regions = cloud.regions;
   const region = typeof entered["region"] === "string" ? entered["region"] : (form.region ?? regions[0] ?? "");
   const shown: FormField[] = [], kept: Record<string, Value | undefined> = { region };
-  const values = new Values(region, kept);
+  const values = new Values(region, kept, Object.fromEntries((form.fields ?? []).map((f) => [f.name, initialValue(f)])));
   if (form.regional === true && regions.length > 1) shown.push({ kind: "select", name: "region", label: words.form.region, choices: choicesOf(regions) });
   for (const f of form.fields ?? []) {
     if (f.when?.(values) === false) continue;
@@ -48,18 +49,54 @@ async function runForm(form: Form, values: Values, work: Omit<Work, "undo">): Pr
 const startsAtCancel = (form: Form, fields: readonly FormField[]): boolean =>
   fields.length === 0 || form.danger === true && fields.every((f) => f.kind === "check" || f.kind === "several");
 
+function isMissing(f: FormField, values: Values): boolean {
+  if (f.optional === true || f.kind === "check") return false;
+  if (f.kind === "file") return values.file(f.name) === null && values.files(f.name).length === 0;
+  if (f.kind === "select") return !values.has(f.name);
+  return f.kind === "several" ? values.list(f.name).length === 0 : values.text(f.name) === "";
+}
+
+/** Returns the form's preview, and whether it allows the form to be submitted. */
+function usePreview(form: Form, fields: readonly FormField[], values: Values): [VNode | null, boolean] {
+  const { preview } = form;
+  const wanted = preview !== undefined && !fields.some((f) => isMissing(f, values));
+  const key = JSON.stringify(fields.map(({ name }) => [values.raw(name), values.list(name), values.checked(name), values.file(name)?.name]));
+  const [attempt, retry] = useState(0);
+  const load = async (): Promise<{ key: string; content: ComponentChildren } | undefined> =>
+    (wanted ? { key, content: await preview(values) } : undefined);
+  const [answer, error] = useLoaded(load, [key, wanted, attempt], { clear: true, delay: fields.length === 0 ? 0 : 250 });
+  if (!wanted) return [null, preview === undefined];
+
+  if (error !== null) {
+    const again = <button type="button" class="btn small" onClick={() => retry(attempt + 1)}>{words.form.checkAgain}</button>;
+    return [<div class="preview"><ErrorMessage of={error} /><div>{again}</div></div>, false];
+  }
+  const ready = answer?.key === key;
+  return [<div class="preview" role="status">{ready ? answer.content : <Loading />}</div>, ready];
+}
+
 /** Stays open if the action fails, and shows the error. */
 function FormDialog({ form, close }: { form: Form; close: () => void }): VNode {
-  const [entered, setEntered] = useState<Entered>({});
+  const [key] = useState(() => draftKey(form, location.pathname));
+  const [draft, setDraft] = useState(() => takeDraft(key));
+  const [entered, setEntered] = useState<Entered>(draft ?? {});
   const [step, setStep] = useState<{ text: string; share: number | undefined } | null>(null);
   const [result, setResult] = useState<ComponentChildren>(null);
   const [stopper, setStopper] = useState<AbortController | null>(null);
   const [busy, error, run] = useWork();
   const [fields, values] = shownFields(form, entered);
+  const [preview, previewed] = usePreview(form, fields, values);
+
+  // Escape and Back are easily pressed by mistake, so they keep the typed text. Cancel discards it.
+  const leave = (): void => {
+    keepDraft(key, form, entered);
+    close();
+  };
   useLayoutEffect(() => { // Back closes the dialog, unless it is working or shows a result that is available only once
-    if (!busy && result === null) addEventListener("popstate", close);
-    return () => removeEventListener("popstate", close);
-  }, [busy, result, close]);
+    if (!busy && result === null) addEventListener("popstate", leave);
+    return () => removeEventListener("popstate", leave);
+  });
+
   const stoppable = (): AbortSignal => {
     const controller = new AbortController();
     setStopper(controller);
@@ -80,18 +117,28 @@ function FormDialog({ form, close }: { form: Form; close: () => void }): VNode {
     return <Dialog key="result" label={form.action} onClose={close}><div class="again"><h2>{form.action}</h2>{result}{done}</div></Dialog>;
   }
   const { back } = form;
+  const startOver = (): void => {
+    setDraft(undefined);
+    setEntered({});
+  };
   const text = typeof form.text === "function" ? (form.text as (v: Values) => ComponentChildren)(values) : form.text;
   return (
-    <Dialog label={form.action} onClose={() => busy || close()}>
+    <Dialog label={form.action} onClose={() => busy || leave()}>
       <form class={form.wide === true ? "again document" : "again"} onSubmit={submit}>
         <h2>{form.action}{form.danger === true && "?"}</h2>
         {typeof text === "string" ? text !== "" && <p>{text}</p> : text}
+        {draft !== undefined && (
+          <p class="notice row" role="status">
+            {words.form.restored}<button type="button" class="btn small push" onClick={startOver}>{words.form.startOver}</button>
+          </p>
+        )}
         {fields.map((f) => <FormInput key={f.name} field={f} values={values} set={(v) => setEntered((was) => ({ ...was, [f.name]: v }))} />)}
+        {preview}
         <div class="outcome">
           {busy && step !== null && <div class="field" role="status">{step.text}{step.share !== undefined && <Meter share={0} soon={step.share} />}</div>}
           <ErrorMessage of={error} />
           <div class="row wrap">
-            <button class={form.danger === true ? "btn main danger" : "btn main"} disabled={busy}>{form.submit ?? form.action}</button>
+            <button class={form.danger === true ? "btn main danger" : "btn main"} disabled={busy || !previewed}>{form.submit ?? form.action}</button>
             {back !== undefined && <button type="button" class="btn" disabled={busy} onClick={() => openForm(back())}>{words.form.back}</button>}
             <button type="button" class="btn" disabled={busy} autofocus={startsAtCancel(form, fields)} onClick={close}>{words.form.cancel}</button>
             {busy && stopper !== null && <button type="button" class="btn" onClick={() => stopper.abort()}>{words.form.stop}</button>}
@@ -108,6 +155,7 @@ export function OpenForm(): VNode | null {
   const opened = useRef(0);
   onOpenForm((form) => setOpen({ form, key: ++opened.current, opener: document.activeElement }));
   useEffect(() => () => (open?.opener instanceof HTMLElement ? open.opener.focus() : undefined), [open]);
+  useEffect(() => forgetDrafts, []); // this component ends with the session
   // A form can open the next form before it ends, so it closes only itself.
   return open === null ? null : <FormDialog key={open.key} form={open.form} close={() => setOpen((now) => (now === open ? null : now))} />;
 }

@@ -11,11 +11,6 @@ interface Props<F = FormField> {
   readonly set: (value: Value) => void;
 }
 
-export function initialValue(f: FormField): Value | undefined {
-  if (f.kind === "file") return undefined;
-  return typeof f.initial === "number" ? String(f.initial) : f.initial;
-}
-
 const idOf = (f: FormField): string => `form-${f.name}`;
 const helpID = (f: FormField): { "aria-describedby"?: string } => (f.help === undefined ? {} : { "aria-describedby": `${idOf(f)}-help` });
 const Help = ({ of }: { of: FormField }): VNode | null => (of.help === undefined ? null : <span class="help" id={`${idOf(of)}-help`}>{of.help}</span>);
@@ -39,7 +34,8 @@ function Select({ field, values, set }: Props<FormField & Choices>): VNode {
   const value = values.raw(field.name);
   useLayoutEffect(() => {
     if (choices !== null && !choices.some((c) => c.value === value)) set(choices[0]?.value ?? "");
-  }, [choices]);
+    else if (choices !== null && !values.has(field.name)) set("");
+  }, [choices, values.has(field.name)]);
   // A select without options is invalid, so the form cannot be submitted while they are loading.
   const required = choices === null || field.optional !== true && !choices.some((c) => c.value === "");
   return (

@@ -33,9 +33,33 @@ export type FormField = {
 
 export type Value = string | boolean | readonly string[] | File | FileList;
 
+export function initialValue(f: FormField): Value | undefined {
+  if (f.kind === "file") return undefined;
+  return typeof f.initial === "number" ? String(f.initial) : f.initial;
+}
+
+type ByName = Readonly<Record<string, Value | undefined>>;
+
+/** An empty text, an unchecked box and an empty list all equal a missing value. The order of a list does not matter. */
+function comparable(v: Value | undefined): unknown {
+  if (Array.isArray(v)) return v.toSorted().join("\n");
+  return typeof v === "string" ? v.trim() : v || "";
+}
+
 /** What has been entered in a form, by field name. */
 export class Values {
-  constructor(readonly region: string, private readonly all: Readonly<Record<string, Value | undefined>>) {}
+  constructor(readonly region: string, private readonly all: ByName, private readonly initial: ByName = {}) {}
+  /**
+   * Reports whether one of the fields differs from its initial value. An editor sends only the changed fields, because
+   * somebody else may have changed the others while the form was open.
+   */
+  changed(...names: readonly string[]): boolean {
+    return names.some((name) => name in this.all && comparable(this.all[name]) !== comparable(this.initial[name]));
+  }
+  /** Reports whether a field is shown and has a value, which may be empty. */
+  has(name: string): boolean {
+    return this.all[name] !== undefined;
+  }
   /** The text as typed, for passwords. */
   raw(name: string): string {
     const v = this.all[name];
@@ -89,6 +113,11 @@ export interface Form {
   readonly wide?: boolean;
   /** What will happen. */
   readonly text?: ComponentChildren | ((v: Values) => ComponentChildren);
+  /**
+   * Asks the server what the form would do. The answer is shown below the fields, and is loaded again when they change.
+   * It is not asked while a required field is empty. The form cannot be submitted until it has succeeded.
+   */
+  readonly preview?: (v: Values) => Promise<ComponentChildren>;
   /** The action stops or deletes something, or cannot be undone. */
   readonly danger?: boolean;
   /** The form asks for a region if the cloud has several. Otherwise `Values.region` is `region`, or the first region. */

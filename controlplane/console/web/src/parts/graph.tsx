@@ -4,16 +4,22 @@ import { useState } from "preact/hooks";
 import { cloudwatch, type Params } from "../data/api.ts";
 import { useLoaded } from "../data/hooks.ts";
 import { words } from "../words.ts";
+import { Chart } from "./chart.tsx";
 
 const w = words.graphs;
 
-/** A graph has this many periods. */
-const width = 60;
-const height = 100;
-const spans = [[60, w.hour], [1500, w.day], [10800, w.week]] as const;
+/** The number of periods in a graph, by the seconds of one period. */
+const periods = new Map([[60, 60], [300, 288], [1800, 336]]);
+const spans = [[60, w.hour], [300, w.day], [1800, w.week]] as const;
 
-/** A period's number from the left, and its value. */
-type Point = readonly [x: number, value: number];
+/** A period's start in seconds since 1970, and its value. */
+type Point = readonly [time: number, value: number];
+
+/** Returns the start of each period up to the current period. */
+function timesOf(period: number): number[] {
+  const last = Math.floor(Date.now() / 1000 / period), n = periods.get(period) ?? 0;
+  return Array.from({ length: n + 1 }, (_, k) => (last - n + k) * period);
+}
 
 /** A metric by its namespace, its name, and names and values of dimensions; or an expression over others. */
 export interface Query { readonly id: string; readonly metric: readonly string[]; readonly stat: string; readonly expression?: string }
@@ -22,8 +28,8 @@ export interface Query { readonly id: string; readonly metric: readonly string[]
 interface Series { readonly id: string; readonly label: string; readonly points: readonly Point[] }
 
 async function load(region: string, queries: readonly Query[], period: number): Promise<Series[]> {
-  const start = (Math.floor(Date.now() / 1000 / period) - width) * period * 1000;
-  const params: Params = { StartTime: new Date(start).toISOString(), EndTime: new Date(start + (width + 1) * period * 1000).toISOString(), ScanBy: "TimestampAscending" };
+  const times = timesOf(period), start = (times[0] ?? 0) * 1000;
+  const params: Params = { StartTime: new Date(start).toISOString(), EndTime: new Date(start + times.length * period * 1000).toISOString(), ScanBy: "TimestampAscending" };
   queries.forEach(({ id, metric: [namespace, name, ...dimensions], stat, expression }, n) => {
     const query: Params = expression !== undefined ? { Expression: expression } : { "MetricStat.Stat": stat, "MetricStat.Period": period, "MetricStat.Metric.Namespace": namespace, "MetricStat.Metric.MetricName": name };
     dimensions.forEach((text, d) => (query[`MetricStat.Metric.Dimensions.member.${(d >> 1) + 1}.${d % 2 === 0 ? "Name" : "Value"}`] = text));
@@ -32,7 +38,7 @@ async function load(region: string, queries: readonly Query[], period: number): 
   const results = (await cloudwatch(region, "GetMetricData", params)).list("MetricDataResults");
   return results.map((r) => {
     const values = r.list("Values");
-    const points = r.list("Timestamps").map((t, n): Point => [Math.round((Date.parse(t.text()) - start) / 1000 / period), Number(values[n]?.text())]);
+    const points = r.list("Timestamps").map((t, n): Point => [Math.round(Date.parse(t.text()) / 1000 / period) * period, Number(values[n]?.text())]);
     return { id: r.text("Id"), label: r.text("Label"), points };
   });
 }
@@ -50,40 +56,29 @@ export function usePeriod(): [number, VNode] {
   return [period, <select class="push" aria-label={w.span} onChange={(e) => set(Number(e.currentTarget.value))}>{spans.map(([p, label]) => <option value={p}>{label}</option>)}</select>];
 }
 
-/** The line is broken where a period has no data. A point alone is a dot. */
-const path = (points: readonly Point[], bottom: number, top: number): string =>
-  points.map(([x, value], n) => `${points[n - 1]?.[0] === x - 1 ? "L" : "M"}${x} ${(height * (top - value) / (top - bottom)).toFixed(1)}h0`).join("");
-
 interface Props {
   readonly title: string;
+  readonly period: number;
   readonly lines: readonly { readonly label: string; readonly points: readonly Point[] }[];
   readonly shown: (value: number) => string;
   /** The scale goes up to this at least. */
   readonly top?: number;
 }
 
-export function Graph({ title, lines, shown, top = 0 }: Props): VNode {
-  const values = lines.flatMap((l) => l.points.map(([, value]) => value)), peak = Math.max(...values);
-  return (
-    <figure>
-      <figcaption class="row wrap">
-        <b>{title}</b>
-        {lines.map((l, n) => l.points.length > 0 && <span class={`line-${n % 4}`}>{shown(l.points.at(-1)?.[1] ?? 0)} {l.label}</span>)}
-      </figcaption>
-      <svg class="graph" viewBox={`0 0 ${width} ${height}`} preserveAspectRatio="none" aria-hidden="true">
-        <path class="grid" d={`M0 0H${width}M0 ${height / 2}H${width}M0 ${height}H${width}`} />
-        {lines.map((l, n) => <path class={`line-${n % 4}`} d={path(l.points, Math.min(0, ...values), Math.max(peak, top, 0) || 1)} />)}
-      </svg>
-      <span class="faint">{values.length > 0 ? w.peak(shown(peak)) : w.noData}</span>
-    </figure>
-  );
+export function Graph({ period, lines, ...rest }: Props): VNode {
+  const times = timesOf(period);
+  const aligned = lines.map(({ label, points }) => {
+    const byTime = new Map(points);
+    return { label, values: times.map((time) => byTime.get(time) ?? null) };
+  });
+  return <Chart {...rest} times={times} lines={aligned} />;
 }
 
-const percent = (value: number): string => `${value.toFixed(value > 0 && value < 10 ? 1 : 0)}%`;
+export const percent = (value: number): string => `${value.toFixed(value > 0 && value < 10 ? 1 : 0)}%`;
 
-function rate(perSecond: number): string {
+export function rate(perSecond: number): string {
   const power = Math.max(0, Math.min(3, Math.floor(Math.log10(perSecond) / 3)));
-  return `${Math.round(perSecond / 1000 ** power)} ${["B", "kB", "MB", "GB"][power]}/s`;
+  return `${Number((perSecond / 1000 ** power).toPrecision(3))} ${["B", "kB", "MB", "GB"][power]}/s`;
 }
 
 /** The metrics of an instance or a host. `disk` is the prefix of its disk metrics. A sample counts the bytes of `seconds`. */
@@ -91,7 +86,7 @@ interface Machine { readonly region: string; readonly metric: (name: string) => 
 
 /** The graphs of a machine's CPU, memory, disk and network. `empty` is true if the answer has no points. */
 export function useUsage(m: Machine, period: number): [figures: VNode, error: unknown, empty: boolean] {
-  const share = { shown: percent, top: 100 }, bytes = { shown: (n: number) => rate(n / m.seconds), top: 1 };
+  const share = { shown: percent, top: 100, divisor: 1 }, bytes = { shown: (n: number) => rate(n), top: 1000, divisor: m.seconds };
   const graphs = [
     { ...share, title: w.cpu, lines: [["CPUUtilization", ""]] },
     { ...share, title: w.memory, lines: [["MemoryUtilization", ""]] },
@@ -101,7 +96,8 @@ export function useUsage(m: Machine, period: number): [figures: VNode, error: un
   const queries = graphs.flatMap((g) => g.lines.map(([name]) => ({ id: `m${name}`, metric: m.metric(name), stat: "Average" })));
   const [data, error] = usePoints(m.region, queries, period);
 
-  const pointsOf = (name: string): readonly Point[] => data.find((r) => r.id === `m${name}`)?.points ?? [];
-  const figures = graphs.map((g) => <Graph {...g} lines={g.lines.map(([name, label]) => ({ label, points: pointsOf(name) }))} />);
+  const pointsOf = (name: string, divisor: number): readonly Point[] =>
+    (data.find((r) => r.id === `m${name}`)?.points ?? []).map(([time, value]) => [time, value / divisor]);
+  const figures = graphs.map((g) => <Graph {...g} period={period} lines={g.lines.map(([name, label]) => ({ label, points: pointsOf(name, g.divisor) }))} />);
   return [<div class="figures">{figures}</div>, error, data.length > 0 && data.every((r) => r.points.length === 0)];
 }

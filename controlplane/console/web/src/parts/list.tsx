@@ -6,6 +6,8 @@ import { sortedBy } from "../data/sorting.ts";
 import { hasWords, words } from "../words.ts";
 import { csv, textOf, valueOf } from "./cell-values.ts";
 import { confirm, openForm, type Form } from "./form.ts";
+import { Loading } from "./layout.tsx";
+import { Menu } from "./menu.tsx";
 import { Copy, Part, ErrorMessage, useWork } from "./parts.tsx";
 import { setQuery, useRoute } from "./route.ts";
 import { Rows } from "./rows.tsx";
@@ -106,7 +108,17 @@ export function List({ title, main = false, none, columns: own, load: loadOwn, m
     if (action.sure === undefined) run(async () => void await action.run().finally(() => count((n) => n + 1)));
     else confirm({ action: action.name, text: action.sure, run: action.run });
   };
+  // A selection ends with its action, so that the next action does not include these rows by mistake.
+  const ofSelection = (action: Action): Action => {
+    const all = together(action.name, selected);
+    return { ...all, run: () => all.run().finally(() => choose([])) };
+  };
   const button = (action: Action, kind: string): VNode => <button key={action.name} class={kind} disabled={busy} onClick={() => act(action)}>{action.name}</button>;
+  const actionsOf = (actions: readonly Action[], of: string): ComponentChildren => {
+    if (actions.length <= 1) return actions.map((action) => button(action, "btn plain small"));
+    const items = actions.map((action) => ({ name: action.name, danger: action.sure !== undefined, disabled: busy, run: () => act(action) }));
+    return <Menu label={words.actionsOf(of)} items={items} />;
+  };
   const tools = !paged && (rows?.length ?? 0) > few || find !== "", selects = tools && shown.some((row) => row.actions.some((action) => action.singleRow !== true));
   const only = <T,>(cells: readonly T[]): T[] => cells.filter((_, n) => wanted(columns[n]?.[0] ?? ""));
   const head = <>{selects && <td class="p2 choice"><span class="said">{words.sheet.selected}</span></td>}{only(columns.map(([heading, kind]) => paged ? <th class={kind ?? ""}>{heading}</th> : <Heading name={`${name}-sort`} column={heading} title={heading} kind={kind ?? ""} />))}<td /></>;
@@ -114,14 +126,14 @@ export function List({ title, main = false, none, columns: own, load: loadOwn, m
     <tr key={row.id} aria-rowindex={n}>
       {selects && <td class="p2"><input type="checkbox" class="check" aria-label={words.sheet.select(row.texts[0] ?? row.id)} checked={chosen.has(row.id)} onChange={() => toggle(row.id)} /></td>}
       {only(row.cells.map((cell, k) => <td class={columns[k]?.[1] ?? ""}>{cell}</td>))}
-      <td class="num deeds">{row.actions.map((action) => button(action, "btn plain small"))}</td>
+      <td class="num deeds">{actionsOf(row.actions, row.texts[0] ?? row.id)}</td>
     </tr>
   );
   const filter = (text: string): void => {
     setQuery("find", "");
     setQuery(name, text);
   };
-  const creators = create.map((f) => <button key={f.action} class="btn small" onClick={() => openForm(f)}>{f.action}…</button>);
+  const creators = create.map((f, n) => <button key={f.action} class={!main ? "btn small" : n === 0 ? "btn main" : "btn"} onClick={() => openForm(f)}>{f.action}…</button>);
   const w = words.instances;
   return (
     <Part title={title} main={main} more={<>{more}{create.length > 0 && <span class="push row wrap">{creators}</span>}</>}>
@@ -133,12 +145,13 @@ export function List({ title, main = false, none, columns: own, load: loadOwn, m
       )}
       {selected.length > 0 && (
         <div class="tray">
-          <b>{w.selected(selected.length)}</b>{common.map((action) => button(together(action.name, selected), "btn small"))}
+          <b>{w.selected(selected.length)}</b>{common.map((action) => button(ofSelection(action), "btn small"))}
           <span class="push row"><button class="btn plain small" onClick={() => choose(shown.map((row) => row.id))}>{w.all(shown.length)}</button><button class="btn plain small" onClick={() => choose([])}>{w.clear}</button></span>
         </div>
       )}
       <ErrorMessage of={error ?? unread} />
-      {rows !== null && (rows.length === 0 ? <p class="quiet">{none}</p> : shown.length > long ? <Rows rows={shown} head={head} line={line} /> : (
+      {rows === null && unread === null && <Loading />}
+      {rows !== null && (rows.length === 0 ? <p class={main ? "nothing" : "quiet"}>{none}</p> : shown.length > long ? <Rows rows={shown} head={head} line={line} /> : (
         <table class="table"><thead><tr aria-rowindex={1}>{head}</tr></thead><tbody>{shown.map((row, n) => line(row, n + 2))}</tbody></table>
       ))}
     </Part>

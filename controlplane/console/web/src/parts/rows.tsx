@@ -14,7 +14,7 @@ interface Props<R> {
 export function Rows<R>({ rows, head, line }: Props<R>): VNode {
   const table = useRef<HTMLTableSectionElement>(null);
   const [first, setFirst] = useState(0);
-  const [height, setHeight] = useState(28);
+  const [height, setHeight] = useState(38);
   useLayoutEffect(() => {
     const row = table.current?.querySelector("tr[aria-rowindex]");
     const is = row?.getBoundingClientRect().height ?? 0;

@@ -5,7 +5,7 @@ const finders = (): Promise<typeof import("../search/automation.ts")> => import(
 
 export const automation: readonly Page[] = [
   page({
-    title: "Maintenance windows", addresses: ["/maintenance-windows"], group: "Systems Management",
+    title: "Maintenance windows", addresses: ["/maintenance-windows"], group: "Automation",
     keywords: "schedule patching security updates weekly ssm",
     finds: [async () => (await finders()).maintenanceWindows],
     command: "DescribeMaintenanceWindows",
@@ -17,7 +17,7 @@ export const automation: readonly Page[] = [
     view: async () => (await import("../pages/maintenance-windows.tsx")).MaintenanceWindowPage,
   }),
   page({
-    title: "Automation", addresses: ["/automations"], group: "Systems Management",
+    title: "Automation", addresses: ["/automations"], group: "Automation",
     keywords: "runbooks approve reject ssm",
     finds: [async () => (await finders()).automations],
     command: "DescribeAutomationExecutions",

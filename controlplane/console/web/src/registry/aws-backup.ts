@@ -5,21 +5,21 @@ const finders = (): Promise<typeof import("../search/aws-backup.ts")> => import(
 
 export const awsBackup: readonly Page[] = [
   page({
-    title: "Backup plans", addresses: ["/backup-plans"], group: "AWS Backup",
+    title: "Backup plans", addresses: ["/backup-plans"], group: "Backups",
     keywords: "back up schedule tag vaults retention",
     finds: [async () => (await finders()).backupPlans, async () => (await finders()).backupVaults],
     command: "backup/backup/plans/",
     view: async () => (await import("../pages/aws-backup.tsx")).BackupPlans,
   }),
   page({
-    title: "Recovery points", addresses: ["/recovery-points"], group: "AWS Backup",
+    title: "Recovery points", addresses: ["/recovery-points"], group: "Backups",
     keywords: "restore backups",
     finds: [async () => (await finders()).recoveryPoints],
     command: "backup/*/recovery-points/",
     view: async () => (await import("../pages/aws-backup.tsx")).RecoveryPoints,
   }),
   page({
-    title: "Backup jobs", addresses: ["/backup-jobs"], group: "AWS Backup",
+    title: "Backup jobs", addresses: ["/backup-jobs"], group: "Backups",
     keywords: "restore jobs",
     finds: [async () => (await finders()).backupJobs],
     command: "backup/backup-jobs/",

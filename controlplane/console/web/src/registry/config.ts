@@ -5,7 +5,7 @@ const finders = (): Promise<typeof import("../search/config.ts")> => import("../
 
 export const config: readonly Page[] = [
   page({
-    title: "Config rules", addresses: ["/config-rules"], group: "AWS Config",
+    title: "Config rules", addresses: ["/config-rules"], group: "Security",
     keywords: "compliance remediation recorder recording",
     finds: [async () => (await finders()).configRules],
     command: "DescribeComplianceByConfigRule",
@@ -16,7 +16,7 @@ export const config: readonly Page[] = [
     view: async () => (await import("../pages/config.tsx")).ConfigRulePage,
   }),
   page({
-    title: "Resource history", addresses: ["/resource-history"], group: "AWS Config",
+    title: "Resource history", addresses: ["/resource-history"], group: "Security",
     keywords: "changes timeline configuration items",
     finds: [async () => (await finders()).recordedResources],
     command: "GetDiscoveredResourceCounts",

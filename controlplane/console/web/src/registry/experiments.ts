@@ -5,7 +5,7 @@ const finders = (): Promise<typeof import("../search/experiments.ts")> => import
 
 export const experiments: readonly Page[] = [
   page({
-    title: "Experiments", addresses: ["/experiments"], group: "Systems Management",
+    title: "Experiments", addresses: ["/experiments"], group: "Automation",
     keywords: "fault injection chaos fis",
     finds: [async () => (await finders()).experimentTemplates, async () => (await finders()).experiments],
     command: "fis/experiments",

@@ -6,7 +6,7 @@ const finders = (): Promise<typeof import("../search/file-systems.ts")> => impor
 export const fileSystems: readonly Page[] = [
   page({
     title: "File systems", addresses: ["/storage/file-systems"], aliases: ["/storage?file-systems"],
-    group: "Buckets & Files",
+    group: "Storage",
     keywords: "efs nfs mount shared storage",
     finds: [async () => (await finders()).fileSystems],
     command: "elasticfilesystem/*/file-systems",

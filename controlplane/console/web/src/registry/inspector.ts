@@ -5,7 +5,7 @@ const finders = (): Promise<typeof import("../search/inspector.ts")> => import("
 
 export const inspector: readonly Page[] = [
   page({
-    title: "Vulnerabilities", addresses: ["/vulnerabilities"], group: "Inspector",
+    title: "Vulnerabilities", addresses: ["/vulnerabilities"], group: "Security",
     keywords: "cve findings scan packages open ports",
     finds: [async () => (await finders()).scans],
     command: "inspector2/findings/aggregation/list",
@@ -17,7 +17,7 @@ export const inspector: readonly Page[] = [
     view: async () => (await import("../pages/inspector.tsx")).InstanceFindings,
   }),
   page({
-    title: "Advisory feeds", addresses: ["/advisory-feeds"], audience: "operator", group: "Inspector",
+    title: "Advisory feeds", addresses: ["/advisory-feeds"], audience: "operator", group: "Security",
     keywords: "osv cve advisories",
     finds: [async () => (await finders()).advisoryFeeds],
     command: "operator/advisories",

@@ -1,22 +1,18 @@
 /** The navigation and the keyboard shortcuts, as the pages declare them. */
-import type { Group, Page } from "./page.ts";
+import { mainGroups, rareGroups, type Group, type Page } from "./page.ts";
 
-/** A group of pages, or one page outside all groups. */
 export interface Section {
-  readonly group: Group | "top";
-  readonly pages: Page[];
+  readonly group: Group;
+  /** The group is behind the entry "More". */
+  readonly rare: boolean;
+  readonly pages: readonly [Page, ...Page[]];
 }
 
-export function sectionsOf(pages: readonly Page[]): Section[] {
-  const sections: Section[] = [];
-  for (const page of pages) {
-    if (page.group === undefined) continue;
-    const section = sections.find((s) => s.group === page.group && s.group !== "top");
-    if (section === undefined) sections.push({ group: page.group, pages: [page] });
-    else section.pages.push(page);
-  }
-  return sections;
-}
+/** Returns the groups that have one of the pages. */
+export const sectionsOf = (pages: readonly Page[]): Section[] => [...mainGroups, ...rareGroups].flatMap((group, n) => {
+  const [first, ...others] = pages.filter((p) => p.group === group);
+  return first === undefined ? [] : [{ group, rare: n >= mainGroups.length, pages: [first, ...others] }];
+});
 
 export const parentOf = (pages: readonly Page[], page: Page): Page | undefined => pages.find((p) => p.addresses[0] === page.parent);
 

@@ -5,7 +5,7 @@ const finders = (): Promise<typeof import("../search/organization.ts")> => impor
 
 export const organization: readonly Page[] = [
   page({
-    title: "Organization", addresses: ["/organization"], audience: "teachers", group: "top",
+    title: "Organization", addresses: ["/organization"], audience: "teachers", group: "Accounts",
     keywords: "organizations units ou scp service control policies restrict instance types",
     finds: [async () => (await finders()).units, async () => (await finders()).controlPolicies],
     command: "ListPolicies",

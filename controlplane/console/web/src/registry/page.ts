@@ -4,11 +4,15 @@ import type { Session } from "../data/types.gen.ts";
 import type { Finder } from "../search/finder.ts";
 import type { finders } from "../search/finders.ts";
 
-/** The groups of the navigation. Their order is that of their first pages in pages.ts. */
-export type Group =
-  | "Instances" | "Images" | "Elastic Block Store" | "Network & Security" | "Load Balancing" | "Auto Scaling" | "VPC"
-  | "Buckets & Files" | "AWS Backup" | "Monitoring" | "Systems Management" | "AWS Config" | "Inspector" | "IAM & Secrets"
-  | "Costs" | "Administration" | "My account";
+/** The entries of the navigation, in their order. The pages of an entry appear below it while one of them is open. */
+export const mainGroups = ["Home", "Hosts", "Instances", "Storage", "Network", "Backups", "Monitoring", "Jobs", "Accounts"] as const;
+
+/** The groups behind the entry "More", in their order. */
+export const rareGroups = [
+  "Load balancing", "Advanced network", "Automation", "Image Builder", "Security", "Costs", "Help", "My account",
+] as const;
+
+export type Group = (typeof mainGroups)[number] | (typeof rareGroups)[number];
 
 /** "teachers" includes the operator. A page for "anyone" needs no session, and has no frame. */
 export type Audience = "anyone" | "users" | "teachers" | "operator";
@@ -35,8 +39,8 @@ export interface Page<Address extends string = string> {
   /** The default is "users". */
   readonly audience?: Audience;
 
-  /** The page's place in the navigation. "top" is outside all groups. */
-  readonly group?: Group | "top";
+  /** The page's place in the navigation. Within a group, pages have the order of pages.ts. */
+  readonly group?: Group;
   /** For the page of one resource: the first address of the page that lists it. */
   readonly parent?: string;
   /** A phone has the page in its bottom bar. */

@@ -13,9 +13,16 @@ import { stacks } from "./stacks.ts";
 
 export const pages: readonly Page[] = [
   page({
-    title: "Home", addresses: ["/"], group: "top", phone: true, keys: "gh",
+    title: "Home", addresses: ["/"], group: "Home", phone: true, keys: "gh",
     keywords: "overview problems warnings capacity", command: "listing of instances",
     view: "Home",
+  }),
+
+  page({
+    title: "Hosts", addresses: ["/hosts"], audience: "operator", group: "Hosts", phone: true, keys: "go",
+    keywords: "add join token doctor cordon drain maintenance raft log servers cpu model rebalancing encryption wireguard devices",
+    finds: ["hosts"], command: "operator/hosts",
+    view: async () => (await import("../pages/hosts.tsx")).Hosts,
   }),
 
   page({
@@ -35,88 +42,23 @@ export const pages: readonly Page[] = [
     view: async () => (await import("../pages/launch.tsx")).Launch,
   }),
   page({
+    title: "All instances", addresses: ["/instances?accounts=all"], audience: "operator", group: "Instances",
+    keywords: "accounts fleet", finds: ["foreignInstances"],
+    view: async () => (await import("../pages/fleet.tsx")).AllInstances,
+  }),
+  page({
+    title: "AMIs", addresses: ["/images"], group: "Instances",
+    keywords: "catalog import upload iso ova share", finds: ["images"], command: "DescribeImages",
+    view: async () => (await import("../pages/images.tsx")).Images,
+  }),
+  page({
     title: "Launch templates", addresses: ["/launch-templates"], aliases: ["/images?launch-templates"],
     group: "Instances",
     keywords: "version", finds: ["launchTemplates"], command: "DescribeLaunchTemplates",
     view: async () => (await import("../pages/launch-templates.tsx")).LaunchTemplates,
   }),
   page({
-    title: "Spot requests", addresses: ["/spot-requests"], aliases: ["/scaling?spot-requests"], group: "Instances",
-    keywords: "cancel interruption", finds: ["spotRequests"], command: "DescribeSpotInstanceRequests",
-    view: async () => (await import("../pages/spot-requests.tsx")).SpotRequests,
-  }),
-
-  page({
-    title: "AMIs", addresses: ["/images"], group: "Images",
-    keywords: "catalog import upload iso ova share", finds: ["images"], command: "DescribeImages",
-    view: async () => (await import("../pages/images.tsx")).Images,
-  }),
-  ...imageBuilder,
-
-  page({
-    title: "Volumes", addresses: ["/storage"], group: "Elastic Block Store", keys: "gv",
-    keywords: "ebs disk storage attach resize", finds: ["volumes"], command: "DescribeVolumes",
-    view: async () => (await import("../pages/volume-list.tsx")).VolumeList,
-  }),
-  page({
-    title: "Volume snapshots", addresses: ["/storage/snapshots"], aliases: ["/storage?volume-snapshots"],
-    group: "Elastic Block Store",
-    keywords: "ebs backup restore", finds: ["snapshots"], command: "DescribeSnapshots",
-    view: async () => (await import("../pages/snapshot-lists.tsx")).VolumeSnapshots,
-  }),
-  page({
-    title: "Instance snapshots", addresses: ["/storage/instance-snapshots"], aliases: ["/storage?instance-snapshots"],
-    group: "Elastic Block Store",
-    keywords: "roll back rollback clone", finds: ["instanceSnapshots"], command: "instance-snapshots/*",
-    view: async () => (await import("../pages/snapshot-lists.tsx")).InstanceSnapshots,
-  }),
-
-  page({
-    title: "Security groups", addresses: ["/network/rules"], group: "Network & Security", keys: "gs",
-    keywords: "open a port firewall rules", finds: ["securityGroups"], command: "DescribeSecurityGroups",
-    view: async () => (await import("../pages/security-groups.tsx")).SecurityGroups,
-  }),
-  page({
-    title: "Security group", addresses: ["/network/{id:sg-}"], parent: "/network/rules",
-    command: "DescribeSecurityGroupRules",
-    view: async () => (await import("../pages/rules.tsx")).Group,
-  }),
-  page({
-    title: "Elastic IPs", addresses: ["/network/addresses"], group: "Network & Security",
-    keywords: "public address allocate associate release", finds: ["addresses"], command: "DescribeAddresses",
-    view: async () => (await import("../pages/addresses.tsx")).Addresses,
-  }),
-  page({
-    title: "Key pairs", addresses: ["/key-pairs"], aliases: ["/access?key-pairs"], group: "Network & Security",
-    keywords: "ssh import public", finds: ["keyPairs"], command: "DescribeKeyPairs",
-    view: async () => (await import("../pages/key-pairs.tsx")).KeyPairs,
-  }),
-
-  page({
-    title: "Load balancers", addresses: ["/scaling/load-balancers"], aliases: ["/scaling?load-balancers"],
-    group: "Load Balancing",
-    keywords: "elb alb nlb listener", finds: ["balancers"], command: "DescribeLoadBalancers",
-    view: async () => (await import("../pages/balancers.tsx")).Balancers,
-  }),
-  page({
-    title: "Load balancer", addresses: ["/scaling/load-balancers/{region}/{name}"], parent: "/scaling/load-balancers",
-    command: "DescribeLoadBalancers",
-    view: async () => (await import("../pages/balancer.tsx")).BalancerPage,
-  }),
-  page({
-    title: "Target groups", addresses: ["/scaling/target-groups"], aliases: ["/scaling?target-groups", "/scaling?targets"],
-    group: "Load Balancing",
-    keywords: "health", finds: ["targetGroups"], command: "DescribeTargetGroups",
-    view: async () => (await import("../pages/balancers.tsx")).TargetGroups,
-  }),
-  page({
-    title: "Certificates", addresses: ["/certificates"], aliases: ["/scaling?certificates"], group: "Load Balancing",
-    keywords: "acm tls https ssl", finds: ["certificates"], command: "ListCertificates",
-    view: async () => (await import("../pages/certificates.tsx")).Certificates,
-  }),
-
-  page({
-    title: "Auto Scaling groups", addresses: ["/scaling"], group: "Auto Scaling",
+    title: "Auto Scaling groups", addresses: ["/scaling"], group: "Instances",
     keywords: "asg scale capacity", finds: ["scalingGroups"], command: "DescribeAutoScalingGroups",
     view: async () => (await import("../pages/scaling.tsx")).ScalingGroups,
   }),
@@ -125,94 +67,24 @@ export const pages: readonly Page[] = [
     command: "DescribeScalingActivities",
     view: async () => (await import("../pages/scaling-group.tsx")).ScalingGroupPage,
   }),
-
   page({
-    title: "Network map", addresses: ["/network"], group: "VPC", keys: "gn",
-    keywords: "test reachability path packet", command: "DescribeRouteTables",
-    view: async () => (await import("../pages/network.tsx")).NetworkMap,
+    title: "Key pairs", addresses: ["/key-pairs"], aliases: ["/access?key-pairs"], group: "Instances",
+    keywords: "ssh import public", finds: ["keyPairs"], command: "DescribeKeyPairs",
+    view: async () => (await import("../pages/key-pairs.tsx")).KeyPairs,
   }),
   page({
-    title: "Reachability", addresses: ["/network/reach"], group: "VPC",
-    keywords: "matrix port",
-    view: async () => (await import("../pages/matrix.tsx")).Matrix,
-  }),
-  page({
-    title: "VPCs", addresses: ["/network/vpcs"], group: "VPC",
-    keywords: "network wizard cidr", finds: ["vpcs"], command: "DescribeVpcs",
-    view: async () => (await import("../pages/vpcs.tsx")).Vpcs,
-  }),
-  page({
-    title: "Subnets", addresses: ["/network/subnets"], group: "VPC",
-    keywords: "network cidr zone", finds: ["subnets"], command: "DescribeSubnets",
-    view: async () => (await import("../pages/subnets.tsx")).Subnets,
-  }),
-  page({
-    title: "Route tables", addresses: ["/network/routes"], group: "VPC",
-    keywords: "network routes routing", finds: ["routeTables"], command: "DescribeRouteTables",
-    view: async () => (await import("../pages/routes.tsx")).RouteTables,
-  }),
-  page({
-    title: "Route table", addresses: ["/network/{id:rtb-}"], parent: "/network/routes",
-    command: "DescribeRouteTables",
-    view: async () => (await import("../pages/routes.tsx")).RouteTable,
-  }),
-  page({
-    title: "Gateways", addresses: ["/network/gateways"], group: "VPC",
-    keywords: "internet nat egress-only",
-    finds: ["internetGateways", "natGateways", "egressGateways"], command: "DescribeInternetGateways",
-    view: async () => (await import("../pages/gateways.tsx")).Gateways,
-  }),
-  page({
-    title: "Network ACLs", addresses: ["/network/acls"], aliases: ["/network/rules?network-acls"], group: "VPC",
-    keywords: "nacl firewall rules", finds: ["acls"], command: "DescribeNetworkAcls",
-    view: async () => (await import("../pages/security-groups.tsx")).NetworkACLs,
-  }),
-  page({
-    title: "Network ACL", addresses: ["/network/{id:acl-}"], parent: "/network/acls",
-    command: "DescribeNetworkAcls",
-    view: async () => (await import("../pages/rules.tsx")).Acl,
-  }),
-  page({
-    title: "DNS", addresses: ["/network/dns"], group: "VPC",
-    keywords: "route 53 route53 hosted zones records domain health checks",
-    finds: ["zones", "healthChecks"], command: "route53/*/hostedzone",
-    view: async () => (await import("../pages/dns.tsx")).Zones,
-  }),
-  page({
-    title: "Hosted zone", addresses: ["/network/{id:Z}"], parent: "/network/dns",
-    command: "route53/*/rrset",
-    view: async () => (await import("../pages/dns.tsx")).ZonePage,
-  }),
-  page({
-    title: "LANs", addresses: ["/network/lans"], group: "VPC",
-    keywords: "vlan home dhcp mdns outpost bridge", finds: ["lans"], command: ["DescribeLocalGateways", "operator/lans"],
-    view: async () => (await import("../pages/lans.tsx")).LANs,
-  }),
-  page({
-    title: "Client VPN", addresses: ["/network/vpn"], group: "VPC",
-    keywords: "openvpn endpoints remote", finds: ["vpnEndpoints"], command: "DescribeClientVpnEndpoints",
-    view: async () => (await import("../pages/client-vpn.tsx")).ClientVpns,
-  }),
-  page({
-    title: "Client VPN endpoint", addresses: ["/network/{id:cvpn-endpoint-}"], parent: "/network/vpn",
-    command: "DescribeClientVpnEndpoints",
-    view: async () => (await import("../pages/client-vpn.tsx")).ClientVpn,
-  }),
-  page({
-    title: "PrivateLink", addresses: ["/network/privatelink"], group: "VPC",
-    keywords: "interface endpoints services",
-    finds: ["endpointServices", "endpoints"], command: "DescribeVpcEndpointServiceConfigurations",
-    view: async () => (await import("../pages/privatelink.tsx")).PrivateLink,
-  }),
-  page({
-    title: "Traffic mirroring", addresses: ["/network/mirroring"], group: "VPC",
-    keywords: "capture packets ids suricata zeek tcpdump",
-    finds: ["mirrorSessions", "mirrorTargets", "mirrorFilters"], command: "DescribeTrafficMirrorSessions",
-    view: async () => (await import("../pages/mirroring.tsx")).Mirroring,
+    title: "Spot requests", addresses: ["/spot-requests"], aliases: ["/scaling?spot-requests"], group: "Instances",
+    keywords: "cancel interruption", finds: ["spotRequests"], command: "DescribeSpotInstanceRequests",
+    view: async () => (await import("../pages/spot-requests.tsx")).SpotRequests,
   }),
 
   page({
-    title: "Buckets", addresses: ["/buckets"], group: "Buckets & Files", keys: "gb",
+    title: "Volumes", addresses: ["/storage"], group: "Storage", keys: "gv",
+    keywords: "ebs disk storage attach resize", finds: ["volumes"], command: "DescribeVolumes",
+    view: async () => (await import("../pages/volume-list.tsx")).VolumeList,
+  }),
+  page({
+    title: "Buckets", addresses: ["/buckets"], group: "Storage", keys: "gb",
     keywords: "s3 objects storage upload download", finds: ["buckets"], command: "ListBuckets",
     view: async () => (await import("../pages/buckets.tsx")).Buckets,
   }),
@@ -224,6 +96,95 @@ export const pages: readonly Page[] = [
   }),
   ...fileSystems,
 
+  page({
+    title: "Network map", addresses: ["/network"], group: "Network", keys: "gn",
+    keywords: "test reachability path packet", command: "DescribeRouteTables",
+    view: async () => (await import("../pages/network.tsx")).NetworkMap,
+  }),
+  page({
+    title: "Reachability", addresses: ["/network/reach"], group: "Network",
+    keywords: "matrix port",
+    view: async () => (await import("../pages/matrix.tsx")).Matrix,
+  }),
+  page({
+    title: "Security groups", addresses: ["/network/rules"], group: "Network", keys: "gs",
+    keywords: "open a port firewall rules", finds: ["securityGroups"], command: "DescribeSecurityGroups",
+    view: async () => (await import("../pages/security-groups.tsx")).SecurityGroups,
+  }),
+  page({
+    title: "Security group", addresses: ["/network/{id:sg-}"], parent: "/network/rules",
+    command: "DescribeSecurityGroupRules",
+    view: async () => (await import("../pages/rules.tsx")).Group,
+  }),
+  page({
+    title: "Elastic IPs", addresses: ["/network/addresses"], group: "Network",
+    keywords: "public address allocate associate release", finds: ["addresses"], command: "DescribeAddresses",
+    view: async () => (await import("../pages/addresses.tsx")).Addresses,
+  }),
+  page({
+    title: "VPCs", addresses: ["/network/vpcs"], group: "Network",
+    keywords: "network wizard cidr", finds: ["vpcs"], command: "DescribeVpcs",
+    view: async () => (await import("../pages/vpcs.tsx")).Vpcs,
+  }),
+  page({
+    title: "Subnets", addresses: ["/network/subnets"], group: "Network",
+    keywords: "network cidr zone", finds: ["subnets"], command: "DescribeSubnets",
+    view: async () => (await import("../pages/subnets.tsx")).Subnets,
+  }),
+  page({
+    title: "Route tables", addresses: ["/network/routes"], group: "Network",
+    keywords: "network routes routing", finds: ["routeTables"], command: "DescribeRouteTables",
+    view: async () => (await import("../pages/routes.tsx")).RouteTables,
+  }),
+  page({
+    title: "Route table", addresses: ["/network/{id:rtb-}"], parent: "/network/routes",
+    command: "DescribeRouteTables",
+    view: async () => (await import("../pages/routes.tsx")).RouteTable,
+  }),
+  page({
+    title: "Gateways", addresses: ["/network/gateways"], group: "Network",
+    keywords: "internet nat egress-only",
+    finds: ["internetGateways", "natGateways", "egressGateways"], command: "DescribeInternetGateways",
+    view: async () => (await import("../pages/gateways.tsx")).Gateways,
+  }),
+  page({
+    title: "DNS", addresses: ["/network/dns"], group: "Network",
+    keywords: "route 53 route53 hosted zones records domain health checks",
+    finds: ["zones", "healthChecks"], command: "route53/*/hostedzone",
+    view: async () => (await import("../pages/dns.tsx")).Zones,
+  }),
+  page({
+    title: "Hosted zone", addresses: ["/network/{id:Z}"], parent: "/network/dns",
+    command: "route53/*/rrset",
+    view: async () => (await import("../pages/dns.tsx")).ZonePage,
+  }),
+  page({
+    title: "LANs", addresses: ["/network/lans"], group: "Network",
+    keywords: "vlan home dhcp mdns outpost bridge", finds: ["lans"], command: ["DescribeLocalGateways", "operator/lans"],
+    view: async () => (await import("../pages/lans.tsx")).LANs,
+  }),
+
+  page({
+    title: "Backups", addresses: ["/backups"], audience: "operator", group: "Backups",
+    keywords: "back up restore schedule verify", finds: ["backups"], command: "operator/backups/summary",
+    view: async () => (await import("../pages/backups.tsx")).Backups,
+  }),
+  page({
+    title: "Backup", addresses: ["/backups/{id}"], audience: "operator", parent: "/backups",
+    view: async () => (await import("../pages/backup-contents.tsx")).BackupContents,
+  }),
+  page({
+    title: "Instance snapshots", addresses: ["/storage/instance-snapshots"], aliases: ["/storage?instance-snapshots"],
+    group: "Backups",
+    keywords: "roll back rollback clone", finds: ["instanceSnapshots"], command: "instance-snapshots/*",
+    view: async () => (await import("../pages/snapshot-lists.tsx")).InstanceSnapshots,
+  }),
+  page({
+    title: "Volume snapshots", addresses: ["/storage/snapshots"], aliases: ["/storage?volume-snapshots"],
+    group: "Backups",
+    keywords: "ebs backup restore", finds: ["snapshots"], command: "DescribeSnapshots",
+    view: async () => (await import("../pages/snapshot-lists.tsx")).VolumeSnapshots,
+  }),
   ...awsBackup,
 
   page({
@@ -238,12 +199,6 @@ export const pages: readonly Page[] = [
     view: async () => (await import("../pages/topics.tsx")).Topics,
   }),
   page({
-    title: "Event rules", addresses: ["/event-rules"], group: "Monitoring",
-    keywords: "eventbridge events schedule pattern targets webhook",
-    finds: [async () => (await import("../search/event-rules.ts")).eventRules], command: "ListRules",
-    view: async () => (await import("../pages/event-rules.tsx")).EventRules,
-  }),
-  page({
     title: "Dashboards", addresses: ["/dashboards"], aliases: ["/monitoring?dashboards"], group: "Monitoring",
     keywords: "cloudwatch metrics graphs", finds: ["dashboards"], command: "ListDashboards",
     view: async () => (await import("../pages/monitoring.tsx")).Dashboards,
@@ -253,15 +208,119 @@ export const pages: readonly Page[] = [
     command: "GetDashboard",
     view: async () => (await import("../pages/monitoring.tsx")).Dashboard,
   }),
-
-  ...stacks,
   page({
-    title: "Jobs", addresses: ["/jobs"], group: "Systems Management", keys: "gj",
+    title: "Event history", addresses: ["/account"], group: "Monitoring",
+    keywords: "audit log trail cloudtrail", command: "LookupEvents",
+    view: async () => (await import("../pages/account.tsx")).EventHistory,
+  }),
+
+  page({
+    title: "Jobs", addresses: ["/jobs"], group: "Jobs", keys: "gj",
     keywords: "tasks running background progress rollback clone import maintenance upgrade", finds: ["jobs"], command: "ListJobs",
     view: async () => (await import("../pages/jobs.tsx")).Jobs,
   }),
+
   page({
-    title: "Commands", addresses: ["/commands"], group: "Systems Management",
+    title: "Accounts", addresses: ["/accounts"], audience: "operator", group: "Accounts",
+    keywords: "create quotas limits suspend", finds: ["accounts"], command: "operator/accounts/usage",
+    view: async () => (await import("../pages/accounts.tsx")).Accounts,
+  }),
+  page({
+    title: "Account", addresses: ["/accounts/{id}"], audience: "operator", parent: "/accounts",
+    command: "operator/accounts/*/contents",
+    view: async () => (await import("../pages/account-state.tsx")).AccountState,
+  }),
+  page({
+    title: "Classes", addresses: ["/classes"], audience: "teachers", group: "Accounts",
+    keywords: "students roster teacher grades", finds: ["classes", "students"], command: "operator/classes",
+    view: async () => (await import("../pages/classes.tsx")).Classes,
+  }),
+  page({
+    title: "Class", addresses: ["/classes/{name}"], audience: "teachers", parent: "/classes",
+    command: "operator/classes/*/students",
+    view: async () => (await import("../pages/classes.tsx")).ClassPage,
+  }),
+  page({
+    title: "Users", addresses: ["/access"], group: "Accounts",
+    keywords: "access keys policy check permissions", finds: ["users"], command: "ListUsers",
+    view: async () => (await import("../pages/access.tsx")).Users,
+  }),
+  page({
+    title: "User", addresses: ["/access/users/{name}"], parent: "/access",
+    command: "ListAttachedUserPolicies",
+    view: async () => (await import("../pages/identity.tsx")).UserPage,
+  }),
+  page({
+    title: "Roles", addresses: ["/access/roles"], aliases: ["/access?roles"], group: "Accounts",
+    keywords: "access trust policy instance profile", finds: ["roles"], command: "ListRoles",
+    view: async () => (await import("../pages/access.tsx")).Roles,
+  }),
+  page({
+    title: "Role", addresses: ["/access/roles/{name}"], parent: "/access/roles",
+    command: "GetRole",
+    view: async () => (await import("../pages/identity.tsx")).RolePage,
+  }),
+  ...organization,
+
+  page({
+    title: "Load balancers", addresses: ["/scaling/load-balancers"], aliases: ["/scaling?load-balancers"],
+    group: "Load balancing",
+    keywords: "elb alb nlb listener", finds: ["balancers"], command: "DescribeLoadBalancers",
+    view: async () => (await import("../pages/balancers.tsx")).Balancers,
+  }),
+  page({
+    title: "Load balancer", addresses: ["/scaling/load-balancers/{region}/{name}"], parent: "/scaling/load-balancers",
+    command: "DescribeLoadBalancers",
+    view: async () => (await import("../pages/balancer.tsx")).BalancerPage,
+  }),
+  page({
+    title: "Target groups", addresses: ["/scaling/target-groups"], aliases: ["/scaling?target-groups", "/scaling?targets"],
+    group: "Load balancing",
+    keywords: "health", finds: ["targetGroups"], command: "DescribeTargetGroups",
+    view: async () => (await import("../pages/balancers.tsx")).TargetGroups,
+  }),
+  page({
+    title: "Certificates", addresses: ["/certificates"], aliases: ["/scaling?certificates"], group: "Load balancing",
+    keywords: "acm tls https ssl", finds: ["certificates"], command: "ListCertificates",
+    view: async () => (await import("../pages/certificates.tsx")).Certificates,
+  }),
+
+  page({
+    title: "Network ACLs", addresses: ["/network/acls"], aliases: ["/network/rules?network-acls"], group: "Advanced network",
+    keywords: "nacl firewall rules", finds: ["acls"], command: "DescribeNetworkAcls",
+    view: async () => (await import("../pages/security-groups.tsx")).NetworkACLs,
+  }),
+  page({
+    title: "Network ACL", addresses: ["/network/{id:acl-}"], parent: "/network/acls",
+    command: "DescribeNetworkAcls",
+    view: async () => (await import("../pages/rules.tsx")).Acl,
+  }),
+  page({
+    title: "Client VPN", addresses: ["/network/vpn"], group: "Advanced network",
+    keywords: "openvpn endpoints remote", finds: ["vpnEndpoints"], command: "DescribeClientVpnEndpoints",
+    view: async () => (await import("../pages/client-vpn.tsx")).ClientVpns,
+  }),
+  page({
+    title: "Client VPN endpoint", addresses: ["/network/{id:cvpn-endpoint-}"], parent: "/network/vpn",
+    command: "DescribeClientVpnEndpoints",
+    view: async () => (await import("../pages/client-vpn.tsx")).ClientVpn,
+  }),
+  page({
+    title: "PrivateLink", addresses: ["/network/privatelink"], group: "Advanced network",
+    keywords: "interface endpoints services",
+    finds: ["endpointServices", "endpoints"], command: "DescribeVpcEndpointServiceConfigurations",
+    view: async () => (await import("../pages/privatelink.tsx")).PrivateLink,
+  }),
+  page({
+    title: "Traffic mirroring", addresses: ["/network/mirroring"], group: "Advanced network",
+    keywords: "capture packets ids suricata zeek tcpdump",
+    finds: ["mirrorSessions", "mirrorTargets", "mirrorFilters"], command: "DescribeTrafficMirrorSessions",
+    view: async () => (await import("../pages/mirroring.tsx")).Mirroring,
+  }),
+
+  ...stacks,
+  page({
+    title: "Commands", addresses: ["/commands"], group: "Automation",
     keywords: "run command patch ssm systems manager documents associations inventory sessions",
     finds: ["commands", "documents"], command: "ListCommands",
     view: async () => (await import("../pages/commands.tsx")).Commands,
@@ -277,38 +336,24 @@ export const pages: readonly Page[] = [
     view: async () => (await import("../pages/command.tsx")).ManagedInstancePage,
   }),
   ...automation,
+  page({
+    title: "Event rules", addresses: ["/event-rules"], group: "Automation",
+    keywords: "eventbridge events schedule pattern targets webhook",
+    finds: [async () => (await import("../search/event-rules.ts")).eventRules], command: "ListRules",
+    view: async () => (await import("../pages/event-rules.tsx")).EventRules,
+  }),
   ...experiments,
   page({
-    title: "Tags", addresses: ["/tags"], group: "Systems Management",
+    title: "Tags", addresses: ["/tags"], group: "Automation",
     keywords: "editor label clean up", command: "GetResources",
     view: async () => (await import("../pages/tags.tsx")).Tags,
   }),
 
-  ...config,
+  ...imageBuilder,
 
-  ...inspector,
-
-  page({
-    title: "Users", addresses: ["/access"], group: "IAM & Secrets",
-    keywords: "access keys policy check permissions", finds: ["users"], command: "ListUsers",
-    view: async () => (await import("../pages/access.tsx")).Users,
-  }),
-  page({
-    title: "User", addresses: ["/access/users/{name}"], parent: "/access",
-    command: "ListAttachedUserPolicies",
-    view: async () => (await import("../pages/identity.tsx")).UserPage,
-  }),
-  page({
-    title: "Roles", addresses: ["/access/roles"], aliases: ["/access?roles"], group: "IAM & Secrets",
-    keywords: "access trust policy instance profile", finds: ["roles"], command: "ListRoles",
-    view: async () => (await import("../pages/access.tsx")).Roles,
-  }),
-  page({
-    title: "Role", addresses: ["/access/roles/{name}"], parent: "/access/roles",
-    command: "GetRole",
-    view: async () => (await import("../pages/identity.tsx")).RolePage,
-  }),
   ...secrets,
+  ...config,
+  ...inspector,
 
   page({
     title: "Usage", addresses: ["/costs"], group: "Costs", keys: "gc",
@@ -343,49 +388,7 @@ export const pages: readonly Page[] = [
   }),
 
   page({
-    title: "Hosts", addresses: ["/hosts"], audience: "operator", group: "Administration", phone: true, keys: "go",
-    keywords: "add join token doctor cordon drain maintenance raft log servers cpu model rebalancing encryption wireguard devices",
-    finds: ["hosts"], command: "operator/hosts",
-    view: async () => (await import("../pages/hosts.tsx")).Hosts,
-  }),
-  page({
-    title: "All instances", addresses: ["/instances?accounts=all"], audience: "operator", group: "Administration",
-    keywords: "accounts fleet", finds: ["foreignInstances"],
-    view: async () => (await import("../pages/fleet.tsx")).AllInstances,
-  }),
-  page({
-    title: "Accounts", addresses: ["/accounts"], audience: "operator", group: "Administration",
-    keywords: "create quotas limits suspend", finds: ["accounts"], command: "operator/accounts/usage",
-    view: async () => (await import("../pages/accounts.tsx")).Accounts,
-  }),
-  page({
-    title: "Account", addresses: ["/accounts/{id}"], audience: "operator", parent: "/accounts",
-    command: "operator/accounts/*/contents",
-    view: async () => (await import("../pages/account-state.tsx")).AccountState,
-  }),
-  page({
-    title: "Backups", addresses: ["/backups"], audience: "operator", group: "Administration",
-    keywords: "back up restore schedule verify", finds: ["backups"], command: "operator/backups/summary",
-    view: async () => (await import("../pages/backups.tsx")).Backups,
-  }),
-  page({
-    title: "Backup", addresses: ["/backups/{id}"], audience: "operator", parent: "/backups",
-    view: async () => (await import("../pages/backup-contents.tsx")).BackupContents,
-  }),
-
-  page({
-    title: "Classes", addresses: ["/classes"], audience: "teachers", group: "top",
-    keywords: "students roster teacher grades", finds: ["classes", "students"], command: "operator/classes",
-    view: async () => (await import("../pages/classes.tsx")).Classes,
-  }),
-  page({
-    title: "Class", addresses: ["/classes/{name}"], audience: "teachers", parent: "/classes",
-    command: "operator/classes/*/students",
-    view: async () => (await import("../pages/classes.tsx")).ClassPage,
-  }),
-  ...organization,
-  page({
-    title: "Learn", addresses: ["/learn"], group: "top", keys: "gl",
+    title: "Learn", addresses: ["/learn"], group: "Help", keys: "gl",
     keywords: "course lab tutorial", finds: ["exercises"], command: "ListExercises",
     view: async () => (await import("../pages/learn.tsx")).Learn,
   }),
@@ -395,11 +398,6 @@ export const pages: readonly Page[] = [
     view: async () => (await import("../pages/learn.tsx")).Lesson,
   }),
 
-  page({
-    title: "Event history", addresses: ["/account"], group: "My account",
-    keywords: "audit log trail cloudtrail", command: "LookupEvents",
-    view: async () => (await import("../pages/account.tsx")).EventHistory,
-  }),
   page({
     title: "Password and MFA", addresses: ["/account/security"], group: "My account",
     keywords: "change two-factor authenticator",
@@ -416,6 +414,10 @@ export const pages: readonly Page[] = [
     view: async () => (await import("../pages/account.tsx")).Sessions,
   }),
 
+  page({
+    title: "More", addresses: ["/more"],
+    view: async () => (await import("../pages/more.tsx")).More,
+  }),
   page({
     title: "Search", addresses: ["/find"],
     view: async () => (await import("../pages/find.tsx")).Find,

@@ -70,6 +70,10 @@ test("teachers see classes, but not the operator's pages", () => {
   deepEqual(seen({ operator: true }), ["/instances", "/classes", "/hosts"]);
 });
 
+test("the navigation has at most ten entries, including More", () => {
+  ok(sectionsOf(pages).filter((s) => !s.rare).length + 1 <= 10);
+});
+
 test("a shortcut of two keys wins over a single key", () => {
   equal(shortcutOf(pages, "g", "n")?.title, "Network map");
   equal(shortcutOf(pages, "x", "n")?.title, "Launch an instance");
@@ -77,8 +81,8 @@ test("a shortcut of two keys wins over a single key", () => {
 });
 
 test("the manual lists the navigation and the shortcuts", () => {
-  const rows = [...manual.matchAll(/^\|(.*?)\| (\*\*.*?\*\*) \|/gm)].map(([, group = "", titles]) => [group.trim() || "top", titles]);
-  deepEqual(rows, sectionsOf(pages).map((s) => [s.group, s.pages.map((p) => `**${p.title}**`).join(", ")]));
+  const rows = [...manual.matchAll(/^\|(.*?)\| (\*\*.*?\*\*) \|/gm)].map(([, group = "", titles]) => [group.trim(), titles]);
+  deepEqual(rows, sectionsOf(pages).map((s) => [s.rare ? `More > ${s.group}` : s.group, s.pages.map((p) => `**${p.title}**`).join(", ")]));
 
   for (const { keys, title } of pages) {
     if (keys !== undefined) ok(manual.includes(`| ${[...keys].map((key) => `\`${key}\``).join(" ")} | ${title}`), `the keys of ${title}`);

@@ -5,7 +5,7 @@ const finders = (): Promise<typeof import("../search/secrets.ts")> => import("..
 
 export const secrets: readonly Page[] = [
   page({
-    title: "Secrets", addresses: ["/secrets"], group: "IAM & Secrets",
+    title: "Secrets", addresses: ["/secrets"], group: "Security",
     keywords: "manager token credentials",
     finds: [async () => (await finders()).secrets],
     command: "ListSecrets",

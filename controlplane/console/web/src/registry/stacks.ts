@@ -5,7 +5,7 @@ const finders = (): Promise<typeof import("../search/stacks.ts")> => import("../
 
 export const stacks: readonly Page[] = [
   page({
-    title: "Stacks", addresses: ["/stacks"], group: "Systems Management",
+    title: "Stacks", addresses: ["/stacks"], group: "Automation",
     keywords: "cloudformation template change set drift deploy cdk",
     finds: [async () => (await finders()).stacks],
     command: "DescribeStacks",

@@ -15,7 +15,7 @@ export interface Hit {
 export const mostOfAKind = 10;
 
 export const pageHits = (pages: readonly Page[]): Hit[] => pages.filter((p) => p.keywords !== undefined).map((p) => ({
-  kind: "page", name: p.title, id: "", more: `${p.group === "top" ? "" : p.group ?? ""} ${p.keywords}`, to: p.addresses[0],
+  kind: "page", name: p.title, id: "", more: `${p.group ?? ""} ${p.keywords}`, to: p.addresses[0],
 }));
 
 /** Returns the hits that have every word, and the number of further hits. Exact matches come first, then matching names. */

@@ -1,1 +1,0 @@
-import{c as m,e as a}from"/console/part-MQEBVKR4.js";import{b as t,c as r,d as o}from"/console/part-GAONASCB.js";import"/console/part-2TK4QZSD.js";var p=t("secret",a,e=>({...o(e.Name),more:`${e.Description??""} ${r(e.Tags)}`,to:m(e)}));export{p as secrets};

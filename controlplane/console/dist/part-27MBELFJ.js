@@ -1,1 +1,0 @@
-import{_ as e}from"/console/part-2TK4QZSD.js";var t=(r,n={})=>e(r,"cloudtrail","CloudTrail_20131101.LookupEvents",{MaxResults:50,...n});export{t as a};

@@ -1,1 +1,0 @@
-import{g as a}from"/console/part-YH6YLQ6Y.js";import{a as o}from"/console/part-42LIOZUC.js";var t=({of:r})=>o("span",{class:"row share",children:[o(a,{share:Math.max(0,r)}),Math.floor(r*100),"%"]});export{t as a};

@@ -1,1 +1,0 @@
-import{c as e}from"/console/part-YVOXNLTF.js";import{j as t,n as m}from"/console/part-YH6YLQ6Y.js";import{a as o}from"/console/part-42LIOZUC.js";import{c as r}from"/console/part-2TK4QZSD.js";function l({label:n,form:s}){let[,a,i]=m();return o(r,{children:[o(t,{of:a}),o("button",{class:"btn small",onClick:()=>i(async()=>e(await s())),children:[n,"…"]})]})}export{l as a};

@@ -1,1 +1,0 @@
-import{a as t}from"/console/part-RNJMEUAU.js";import{b as o,d as r}from"/console/part-GAONASCB.js";import"/console/part-2TK4QZSD.js";var n=o("event rule",t,e=>({...r(e.Name),more:e.Description??""}));export{n as eventRules};

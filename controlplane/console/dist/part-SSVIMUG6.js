@@ -1,1 +1,0 @@
-import{d as m,h as i}from"/console/part-HREBJXPP.js";import{b as s,c as t}from"/console/part-GAONASCB.js";import"/console/part-2TK4QZSD.js";var l=s("file system",e=>i(e),e=>({id:e.FileSystemId,name:e.Name||e.FileSystemId,more:t(e.Tags),to:m(e)}));export{l as fileSystems};

@@ -1,0 +1,5 @@
+export const chartWords = {
+  resetZoom: "Reset zoom",
+  howToZoom: "Drag to zoom",
+  enlarge: (title: string) => `Enlarge the chart ${title}`,
+};
