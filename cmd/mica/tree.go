@@ -23,7 +23,7 @@ var helpGroups = []struct{ title, commands string }{
 	{"Instances", "launch ls show ssh exec password console tunnel stop start restart resize rename rm volume snapshot snapshots rollback " +
 		"clone import export job cd hardware auto-stop"},
 	{"Images and access", "image login logout aws-config console-login sso vpc vpn account class quota"},
-	{"Operate the cloud", "status cloud-setting host storage replication peer-copies lan instance bucket rebalance encryption cluster token backup mail advisory"},
+	{"Operate the cloud", "status problem cloud-setting host storage replication peer-copies lan instance bucket rebalance encryption cluster token backup mail advisory"},
 	{"Costs", "usage budget price offering advice"},
 	{"Troubleshoot", "doctor self-test support-bundle explain events log experiment"},
 	{"Set up and run Mica", "init up down server agent guardian lab"},

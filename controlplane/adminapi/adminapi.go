@@ -23,6 +23,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/rebalance"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/maintenance"
+	"github.com/micacloud/mica/controlplane/monitor/problem"
 	"github.com/micacloud/mica/controlplane/selftest"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -106,6 +107,10 @@ type API struct {
 	// SendMail is nil if no mail server is set.
 	SendMail func(ctx context.Context, to, subject, text string) error
 	mailed   sync.Map // a *rate.Limiter for each class
+	// PostWebhook sends a JSON document once, within the limits of --event-reach.
+	PostWebhook func(ctx context.Context, url string, document []byte) error
+	// Problems has the results of ProblemSources, and those of the servers.
+	Problems *problem.Board
 	// Status describes the server, for people.
 	Status func() any
 	Log    *slog.Logger
@@ -164,6 +169,7 @@ func (a *API) Register(handle func(pattern string, h http.HandlerFunc)) {
 	a.registerHosts(handle)
 	a.registerMaintenance(handle)
 	a.registerSelfTests(handle)
+	a.registerProblems(handle)
 	a.registerPrices(handle)
 	a.registerAdvisories(handle)
 	a.registerClasses(handle)

@@ -20,6 +20,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/tunnels"
 	"github.com/micacloud/mica/controlplane/maintenance"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
+	"github.com/micacloud/mica/controlplane/monitor/problem/announce"
 	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/tenancy/billing/ledger"
@@ -35,6 +36,7 @@ type Parts struct {
 	Trails      *trail.Deliverer
 	Backups     *backup.Service
 	Maintenance *maintenance.Service
+	Announcer   *announce.Announcer
 
 	// Witness leaves out the loops that need telemetry or write files. They wait for the next leader.
 	Witness bool
@@ -79,6 +81,9 @@ func (s *Server) loopGroups(p Parts) [][]reconcile.Loop {
 	}
 	if p.Maintenance != nil {
 		groups = append(groups, p.Maintenance.Loops())
+	}
+	if p.Announcer != nil {
+		groups = append(groups, []reconcile.Loop{p.Announcer.Loop()})
 	}
 	if p.Backups != nil {
 		groups = append(groups, p.Backups.Loops())

@@ -20,6 +20,7 @@ import (
 func (c *Console) commandRoutes() http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc(operator.RemotePrefix+"/v1/{path...}", c.withSignature(c.operate))
+	mux.HandleFunc("GET "+operator.RemotePrefix+operator.PathProblems, c.withSignature(c.listProblems))
 	mux.HandleFunc("GET "+operator.RemotePrefix+"/serial/{id}", c.withSignature(c.join(partSerial)))
 	mux.HandleFunc("GET "+operator.RemotePrefix+operator.PathCA, c.serveCA)
 	mux.HandleFunc("POST "+operator.RemotePrefix+operator.PathLogin, c.fetchLogin)

@@ -46,6 +46,8 @@ type Config struct {
 	EventReach []netip.Prefix
 	// RuleWarning says why a rule with an event pattern never fires, or returns "".
 	RuleWarning func(eventPattern string) string
+	// Allows reports whether a user's policies allow an action on a resource, without a record in the audit trail.
+	Allows func(ctx context.Context, v store.View, who action.Identity, permission, resource string) bool
 	// CA returns Mica's own CA in PEM.
 	CA func() ([]byte, error)
 	// Until cancels long-running requests, such as streams, so that the server can shut down.
@@ -118,6 +120,7 @@ func New(cfg Config) *Console {
 	mux.HandleFunc("GET "+prefix+"quotas/{region}", c.signed(c.quotas))
 	mux.HandleFunc("GET "+prefix+"webhook/{region}", c.signed(c.checkWebhook))
 	mux.HandleFunc("GET "+prefix+"event-rule-warnings/{region}", c.signed(c.ruleWarnings))
+	mux.HandleFunc("GET "+prefix+"problems", c.signed(c.listProblems))
 	mux.HandleFunc("GET "+prefix+"live", c.signed(c.live))
 	c.handleInstanceSnapshots(mux)
 	for name, run := range c.allRecipes() {

@@ -58,6 +58,14 @@ groups:
           summary: The certificate {{ $labels.certificate }} of {{ $labels.instance }} expires soon, or is missing.
           description: Run `mica doctor` on that server. For the certificate ca, run `mica cluster authority replace`.
 
+      - alert: MicaCriticalProblem
+        expr: max by (kind) (mica_problems{severity="critical"}) > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: Mica has a critical problem of the kind {{ $labels.kind }}.
+          description: Run `mica status`.
+
       - alert: MicaJobFailed
         expr: time() - max(mica_job_last_failure_timestamp_seconds) < 3600
         labels: {severity: warning}

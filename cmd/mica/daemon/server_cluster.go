@@ -158,6 +158,7 @@ func (s *serverProcess) finishUpgrades(ctx context.Context) {
 		}
 	}
 	u.Register(s.admin.HandleFunc)
+	s.upgrader.Store(u)
 	s.sealer.Register(s.admin.HandleFunc)
 	s.bg.wg.Go(func() { s.sealer.Run(ctx) })
 	s.leaderParts.Upgrader, s.leaderParts.Sealer, s.leaderParts.Cluster = u, s.sealer, s.cluster

@@ -75,6 +75,8 @@ type serverProcess struct {
 	bus       *eventbus.DB // the node, with the events of its updates
 	copying   *group       // the goroutines that copy and delete images; nil for a server without images
 
+	// upgrader is set after the admin socket has begun to answer.
+	upgrader atomic.Pointer[cluster.Upgrader]
 	// imagesReady is images, for the loops that start before it is set.
 	imagesReady atomic.Pointer[imagestore.Store]
 
@@ -191,6 +193,7 @@ func (s *serverProcess) assemble(ctx context.Context) error {
 	s.forwardChanges(parts.Changes)
 	s.admin = server.NewAdmin(s.log)
 	s.operator = s.newOperator(types, id, secret)
+	s.leaderParts.Announcer = s.connectProblems(s.operator)
 	s.operator.Register(s.admin.HandleFunc)
 	return s.startLoops(ctx, parts, stores, id)
 }

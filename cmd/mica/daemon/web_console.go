@@ -31,6 +31,7 @@ func (s *serverProcess) serveConsolePages(ctx context.Context) {
 		API: s.front, Gate: s.front, DB: s.node, Account: s.cfg.AccountID, Regions: s.cfg.RegionNames(), Until: ctx, Wall: s.cfg.Now, Log: s.log, Operator: dial,
 		Catalog: s.catalog, Uploads: s.uploads, CA: func() ([]byte, error) { return os.ReadFile(s.ca.File()) },
 		Preview: services.Preview{Registry: s.services.Registry}, IssuerReach: s.cfg.IssuerNetworks, EventReach: s.cfg.EventNetworks,
+		Allows:      s.services.Allows,
 		RuleWarning: services.RuleWarnings(s.services), Audit: s.auditOperator, TakeLinkElsewhere: s.takeLinkElsewhere,
 		SignIn: func(ctx context.Context, in console.Login) (*action.Identity, error) {
 			return askLeader(ctx, socket, in)

@@ -138,6 +138,14 @@ var Routes = slices.Concat(reads(
 	{Pattern: "POST sso/groups", Audit: "AddSingleSignOnGroup"},
 	{Pattern: "DELETE sso/groups", Audit: "DeleteSingleSignOnGroup"},
 
+	{Pattern: "GET problems"}, // the console gives other users their own account's problems
+	{Pattern: "GET problems/targets"},
+	{Pattern: "POST problems/mute", Audit: "MuteProblem"},
+	{Pattern: "POST problems/unmute", Audit: "UnmuteProblem"},
+	{Pattern: "POST problems/targets", Audit: "AddProblemTarget"},
+	{Pattern: "POST problems/targets/remove", Audit: "RemoveProblemTarget"},
+	{Pattern: "POST problems/targets/test", Audit: "TestProblemTarget"},
+
 	{Pattern: "PUT advisories/*", Audit: "SetAdvisories"},
 	{Pattern: "DELETE advisories/*", Audit: "DeleteAdvisories"},
 	{Pattern: "PUT prices", Audit: "SetPrices"},

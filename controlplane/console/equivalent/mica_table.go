@@ -44,6 +44,13 @@ var operatorRoutes = map[string]recipe{
 	"PUT accounts/*/quotas":     one(func(in input) *command { return setQuotas(in.ids[0], in) }),
 	"PUT accounts/*/run-limits": one(func(in input) *command { return autoStop(in.ids[0], in) }),
 
+	"GET problems/targets":         plain("problem notify list"),
+	"POST problems/mute":           one(func(in input) *command { return mica("problem mute", in.text("id")).from(in, "for") }),
+	"POST problems/unmute":         one(func(in input) *command { return mica("problem unmute", in.text("id")) }),
+	"POST problems/targets":        one(func(in input) *command { return mica("problem notify add", in.text("target")).from(in, "severity") }),
+	"POST problems/targets/remove": one(func(in input) *command { return mica("problem notify delete", in.text("target")) }),
+	"POST problems/targets/test":   one(func(in input) *command { return mica("problem notify test", in.text("target")) }),
+
 	"GET usage":                plain("usage", "from", "to", "by", "class", "account"),
 	"GET advice":               plain("advice"),
 	"DELETE accounts/*/budget": plain("budget delete"),

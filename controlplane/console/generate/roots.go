@@ -5,6 +5,7 @@ import (
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/backup"
 	"github.com/micacloud/mica/controlplane/client/instancesnapshot"
+	"github.com/micacloud/mica/controlplane/client/operator"
 	"github.com/micacloud/mica/controlplane/client/recipe"
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/compute/cephcluster"
@@ -100,6 +101,7 @@ type roots struct {
 	// The console's own routes.
 	Problems         problem.List
 	Problem          problem.Problem
+	ProblemTarget    operator.ProblemTarget
 	Session          console.Welcome
 	Visit            console.Visit
 	SignOn           console.SignOn

@@ -53,7 +53,12 @@ type Problem struct {
 	// Muted says that the operator has accepted the problem for a time.
 	Muted bool `json:"muted,omitempty"`
 	// Needs is the IAM action, such as "ec2:DescribeInstances", without which a user of the account does not see the problem.
-	Needs string `json:"-"`
+	Needs string `json:"needs,omitempty"`
+	// Count is the number of problems that this one summarizes. It is zero for a single problem.
+	Count int `json:"count,omitempty"`
+
+	kind *Kind
+	name string // of the subject, for people
 }
 
 // Remedy is the safest next step. It never destroys data without a preview.
@@ -72,8 +77,8 @@ type Scope struct {
 	Account string
 }
 
-// Source returns the problems of one part of Mica. It only reads rows. If the scope has an account, its cost must not
-// depend on the other accounts.
+// Source returns the problems of one part of Mica. It only reads rows. It may return more than the scope asks for.
+// Most indexes begin with the account, so their Prefix takes the scope's account, even if that is empty.
 type Source func(v store.View, scope Scope) []Problem
 
 // Collect returns the problems of all sources, the most severe first.
@@ -89,6 +94,22 @@ func Collect(v store.View, scope Scope, sources []Source) []Problem {
 		}
 	}
 
+	sortProblems(all)
+	return all
+}
+
+// Join returns a source with the problems of several sources.
+func Join(sources ...Source) Source {
+	return func(v store.View, scope Scope) (all []Problem) {
+		for _, source := range sources {
+			all = append(all, source(v, scope)...)
+		}
+		return all
+	}
+}
+
+// sortProblems puts the most severe problems first, and within a severity those of the machines.
+func sortProblems(all []Problem) {
 	slices.SortFunc(all, func(a, b Problem) int {
 		return cmp.Or(
 			slices.Index(Severities, a.Severity)-slices.Index(Severities, b.Severity),
@@ -96,6 +117,44 @@ func Collect(v store.View, scope Scope, sources []Source) []Problem {
 			cmp.Compare(a.ID, b.ID),
 		)
 	})
+}
+
+// FailureAge is how long failed work is a problem, unless a later attempt succeeds.
+const FailureAge = 7 * 24 * time.Hour
+
+// Recent reports whether work that has failed at some time is still a problem.
+func Recent(v store.View, failed time.Time) bool { return v.Now().Sub(failed) < FailureAge }
+
+// Latest keeps the last attempt for each piece of work, so that a success ends the problem of an earlier failure.
+type Latest map[string]attempt
+
+type attempt struct {
+	at      time.Time
+	failure *Problem
+}
+
+// Succeeded records a successful attempt.
+func (l Latest) Succeeded(work string, at time.Time) {
+	if !at.Before(l[work].at) {
+		l[work] = attempt{at: at}
+	}
+}
+
+// Failed records a failed attempt. If a success has the same time, the success counts.
+func (l Latest) Failed(work string, at time.Time, p Problem) {
+	if last, known := l[work]; !known || at.After(last.at) {
+		p.Since = at
+		l[work] = attempt{at, &p}
+	}
+}
+
+// Problems returns the recent failures that no success has followed.
+func (l Latest) Problems(v store.View) (all []Problem) {
+	for _, a := range l {
+		if a.failure != nil && Recent(v, a.at) {
+			all = append(all, *a.failure)
+		}
+	}
 	return all
 }
 
@@ -104,4 +163,22 @@ type List struct {
 	Problems []Problem `json:"problems"`
 	// Counts has the number of all problems that are not muted, including those that Problems leaves out.
 	Counts map[Severity]int `json:"counts"`
+}
+
+// MaxListed is the most problems that a List has.
+const MaxListed = 500
+
+// ListOf counts sorted problems, and keeps the first of them. A limit that is not positive is MaxListed.
+func ListOf(all []Problem, limit int) List {
+	if limit <= 0 || limit > MaxListed {
+		limit = MaxListed
+	}
+
+	out := List{Problems: append([]Problem{}, all[:min(limit, len(all))]...), Counts: map[Severity]int{Critical: 0, Warning: 0, Notice: 0}}
+	for _, p := range all {
+		if !p.Muted {
+			out.Counts[p.Severity]++
+		}
+	}
+	return out
 }

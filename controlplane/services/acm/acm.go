@@ -37,7 +37,8 @@ func With(cfg Config) func(*kit.Env) kit.Service {
 	return func(env *kit.Env) kit.Service {
 		s := &issuer{Config: cfg, log: env.Log}
 		return kit.Service{
-			API: acm.Service, Register: s.register, Taggable: taggable, TagIndex: tagIndex, Loops: []reconcile.Loop{s.loop()},
+			Problems: problems,
+			API:      acm.Service, Register: s.register, Taggable: taggable, TagIndex: tagIndex, Loops: []reconcile.Loop{s.loop()},
 			UnsetKeys: map[string]string{"acm:CertificateAuthority": "private CAs are refused"},
 		}
 	}

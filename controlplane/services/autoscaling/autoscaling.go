@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/autoscaling"
+	"github.com/micacloud/mica/controlplane/monitor/problem"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/reconcile"
@@ -32,6 +33,7 @@ func New(env *kit.Env) kit.Service {
 	return kit.Service{
 		API: autoscaling.Service, Register: a.register, Gauges: Gauges, Findings: a.findings,
 		Tags: groupTags, TagIndex: tagIndex, TagKey: "autoscaling:ResourceTag", UnsetKeys: unsetKeys,
+		Problems: problem.Join(activityProblems, kit.FindingProblems(groupCannotAct, a.findings)),
 		Loops: []reconcile.Loop{
 			{Name: "scaling group", Keys: groups.Keys, Do: groups.Do, Hint: groups.Hint, Interval: time.Minute, Timeout: time.Minute, Workers: 4,
 				Account: store.ScalingGroups.Account},

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	api "github.com/micacloud/mica/controlplane/api/wire/gen/backup"
 	"github.com/micacloud/mica/controlplane/compute/quota"
+	"github.com/micacloud/mica/controlplane/monitor/problem"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -40,6 +41,7 @@ func With(quotas map[string]int) func(*kit.Env) kit.Service {
 		return kit.Service{
 			API: api.Service, Register: s.register, Taggable: kit.TagsByKind(taggable), TagIndex: tagIndex, Findings: findings,
 			Quotas: []quota.Quota{quotaVaults, quotaPlans}, Policies: managedPolicies,
+			Problems: problem.Join(planProblems, jobProblems),
 			Loops: []reconcile.Loop{
 				s.jobLoop(), history.Loop("backup-history"), kit.OnSchedule("backup-plans", store.VaultPlans, nextRun, runPlan), s.expiryLoop(),
 			},

@@ -51,7 +51,8 @@ func With(regions []string, quotas map[string]int) func(*kit.Env) kit.Service {
 	return func(env *kit.Env) kit.Service {
 		a := api{env, regions, &quota.Limits{All: []quota.Quota{quotaBudgets}, Cloud: quotas}}
 		return kit.Service{
-			API: budgets.Service, Register: a.register, Loops: []reconcile.Loop{budget.Loop(env.Operator)},
+			Problems: problems,
+			API:      budgets.Service, Register: a.register, Loops: []reconcile.Loop{budget.Loop(env.Operator)},
 			Quotas: a.limits.All, Policies: managedPolicies, Taggable: taggable, TagIndex: tagIndex, UnsetKeys: unsetKeys,
 			Title: "AWS Budgets",
 			Reading: kit.Reading{

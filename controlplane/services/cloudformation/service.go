@@ -70,6 +70,7 @@ func (s *Service) Install(env *kit.Env) kit.Service {
 	return kit.Service{
 		API: api.Service, Register: s.register, Quotas: s.limits.All, Policies: managedPolicies, Sensitive: sensitive,
 		Tags: tagsOf, TagIndex: tagIndex, UnsetKeys: unsetKeys,
+		Problems: problems,
 		Loops: []reconcile.Loop{{
 			Name: "deleted stacks", Keys: reconcile.Rows(store.Stacks, isDeleted), Do: expire, Hint: s.forgetPlan, Interval: time.Hour,
 		}},

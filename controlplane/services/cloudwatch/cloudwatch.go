@@ -6,6 +6,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudwatch"
 	"github.com/micacloud/mica/controlplane/monitor/alarm"
+	"github.com/micacloud/mica/controlplane/monitor/problem"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -20,6 +21,7 @@ func New(env *kit.Env) kit.Service {
 	alarms := &alarm.Evaluator{Metrics: env.Metrics, Actions: env.Alarms}
 	return kit.Service{
 		API: cloudwatch.Service, Register: a.register, Tags: tagsOf, TagIndex: tagIndex, UnsetKeys: unsetKeys, Findings: a.findings,
+		Problems: problem.Join(alarmProblems, kit.FindingProblems(alarmCannotAct, a.findings)),
 		Loops: []reconcile.Loop{{Name: "alarm", Keys: alarms.Keys, Do: alarms.Do, Hint: alarms.Hint, Interval: time.Hour, Workers: 4,
 			Account: store.Alarms.Account}},
 		ResourceMembers: map[string]string{"DashboardName": "AWS::CloudWatch::Dashboard"},

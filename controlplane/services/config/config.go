@@ -33,7 +33,8 @@ type service struct {
 func New(env *kit.Env) kit.Service {
 	s := &service{env: env, watches: map[string]*watch{}}
 	return kit.Service{
-		API: api.Service, Register: s.register, Loops: []reconcile.Loop{s.loop()}, Findings: findings, Taggable: kit.TagsByKind(taggable), TagIndex: tagIndex,
+		Problems: kit.FindingProblems(configFailing, findings),
+		API:      api.Service, Register: s.register, Loops: []reconcile.Loop{s.loop()}, Findings: findings, Taggable: kit.TagsByKind(taggable), TagIndex: tagIndex,
 		UnsetKeys: map[string]string{"config:ConfigurationRecorderServicePrincipal": "there are no service-linked recorders"},
 		Sensitive: map[string]string{"PutRemediationConfigurations": "Parameters"},
 		Policies: []kit.Policy{

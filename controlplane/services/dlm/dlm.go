@@ -27,6 +27,7 @@ func New(env *kit.Env) kit.Service {
 	policies := &Runner{Env: env}
 	return kit.Service{
 		API: dlm.Service, Register: api{env}.register, Taggable: taggable, TagIndex: tagIndex, Findings: policies.findings,
+		Problems: policies.problems,
 		Loops: []reconcile.Loop{{Name: "lifecycle policy", Keys: policies.Keys, Do: policies.Do, Hint: policies.Hint, Interval: time.Minute, Timeout: time.Minute,
 			Account: store.LifecyclePolicies.Account}},
 		Reading: kit.Reading{

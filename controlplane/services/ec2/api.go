@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/compute/runlimit"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
+	"github.com/micacloud/mica/controlplane/monitor/problem"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/ec2/vpc"
 	"github.com/micacloud/mica/controlplane/services/kit"
@@ -86,6 +87,7 @@ func With(deps Deps) func(*kit.Env) kit.Service {
 			API: wire.EC2, Register: a.register, Quotas: Quotas(), Policies: managedPolicies,
 			Tags: resourceTags, TagIndex: tagIndex, TagKey: "ec2:ResourceTag",
 			Findings: a.findings, UnsetKeys: unsetKeys,
+			Problems: problem.Join(instanceProblems, snapshotProblems, importProblems, a.fleetProblems),
 			Loops: []reconcile.Loop{
 				{Name: "market", Keys: market.Keys, Do: market.Do, Hint: market.Hint, Interval: 10 * time.Minute, Timeout: time.Minute, Workers: 2, Account: marketAccount, Urgent: true},
 				runlimit.Loop(env.Metrics),

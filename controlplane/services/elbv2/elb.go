@@ -32,7 +32,8 @@ func With(regions []ec2.Region, publicPool netip.Prefix) func(*kit.Env) kit.Serv
 		return kit.Service{
 			API: elb.Service, Register: func(r *kit.Registry) { register(r, nodes, env) },
 			Tags: tagsOf, TagIndex: tagIndex, TagKey: service + ":ResourceTag", UnsetKeys: unsetKeys,
-			Loops: []reconcile.Loop{{Name: "load balancer", Keys: nodes.Keys, Do: nodes.Do, Interval: 10 * time.Second, Backoff: backoff.Between(time.Second, time.Hour)}},
+			Problems: problems,
+			Loops:    []reconcile.Loop{{Name: "load balancer", Keys: nodes.Keys, Do: nodes.Do, Interval: 10 * time.Second, Backoff: backoff.Between(time.Second, time.Hour)}},
 			Reading: kit.Reading{
 				ReadOnly: []string{"Describe*"},
 				Audit:    []string{"Describe*"},

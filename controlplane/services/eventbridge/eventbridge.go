@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/events"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus/pattern"
+	"github.com/micacloud/mica/controlplane/monitor/problem"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -28,6 +29,7 @@ func New(env *kit.Env) kit.Service {
 	a := &API{env: env, ownEvents: ownEvents(env)}
 	return kit.Service{
 		API: events.Service, Register: a.register, Taggable: taggable, TagIndex: tagIndex, UnsetKeys: unsetKeys,
+		Problems:  problem.Join(deliveryProblems, kit.FindingProblems(ruleNeverFires, a.findings)),
 		Findings:  a.findings,
 		Sensitive: map[string]string{"PutTargets": "Arn"},
 		Reading: kit.Reading{

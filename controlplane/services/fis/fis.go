@@ -50,7 +50,8 @@ func With(quotas map[string]int, writer *logs.Writer) func(*kit.Env) kit.Service
 	return func(env *kit.Env) kit.Service {
 		a := &api{env, &quota.Limits{All: []quota.Quota{quotaTemplates, quotaActive}, Cloud: quotas}, writer}
 		return kit.Service{
-			API: fis.Service, Register: a.register, Loops: []reconcile.Loop{a.runLoop(), history.Loop("experiment expiry")}, Findings: a.findings,
+			Problems: kit.FindingProblems(templateCannotAct, a.findings),
+			API:      fis.Service, Register: a.register, Loops: []reconcile.Loop{a.runLoop(), history.Loop("experiment expiry")}, Findings: a.findings,
 			Quotas: a.limits.All, Policies: managedPolicies, Taggable: taggable{}, TagIndex: tagIndex, UnsetKeys: unsetKeys,
 			Title: "AWS Fault Injection Service",
 			Reading: kit.Reading{

@@ -43,6 +43,7 @@ func With(regions []string, quotas map[string]int) func(*kit.Env) kit.Service {
 		return kit.Service{
 			API: api.Service, Register: s.register, Taggable: taggable, TagIndex: tagIndex, Findings: findings,
 			Quotas: []quota.Quota{quotaResources, quotaBuilds}, Policies: managedPolicies,
+			Problems:        problems,
 			Loops:           []reconcile.Loop{s.buildLoop(), kit.OnSchedule("image-pipelines", store.BuilderResources, due, s.runPipeline)},
 			Sensitive:       map[string]string{"CreateComponent": "data", "CreateImageRecipe": "value"},
 			Title:           "EC2 Image Builder",

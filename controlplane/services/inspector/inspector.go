@@ -27,7 +27,8 @@ type service struct{ matches *matchCache }
 func New(*kit.Env) kit.Service {
 	s := &service{matches: newMatchCache()}
 	return kit.Service{
-		API: api.Service, Register: s.register, Findings: feedProblems, Policies: managedPolicies, Loops: []reconcile.Loop{osv.Loop()},
+		Problems: kit.FindingProblems(feedOutdated, feedProblems),
+		API:      api.Service, Register: s.register, Findings: feedProblems, Policies: managedPolicies, Loops: []reconcile.Loop{osv.Loop()},
 		Endpoint: true,
 		Reading: kit.Reading{
 			ReadOnly: []string{"BatchGet*", "List*"},

@@ -30,7 +30,7 @@ func newService(env *kit.Env, others []*job.Kind) kit.Service {
 	spec := func(name string, mutates bool) wire.Spec {
 		return wire.Spec{Service: api.Service.Name, Name: name, Resource: "job", Mutates: mutates}
 	}
-	return kit.Service{API: api.Service, Loops: s.Loops(), Register: func(r *kit.Registry) {
+	return kit.Service{API: api.Service, Loops: s.Loops(), Problems: problems, Register: func(r *kit.Registry) {
 		r.ResourcesOf(api.Service.Name, func(*action.Call, string, wire.Input) []wire.Resource { return []wire.Resource{{ARN: "*"}} })
 		wire.Handle(r, spec("PlanRollback", false), s.planRollback)
 		wire.Handle(r, spec("StartRollback", true), s.startRollback)

@@ -50,7 +50,8 @@ func With(regions []string, quotas map[string]int, checkLog CheckLog) func(*kit.
 		return kit.Service{
 			API: s3.Service, Register: a.register, Quotas: []quota.Quota{quotaBuckets, quotaStorage}, Policies: managedPolicies,
 			Tags: tagsOf, TagIndex: tagIndex, TagKey: tagKey, ResourcePolicy: policyOf, UnsetKeys: unsetKeys,
-			Loops: []reconcile.Loop{a.expiryLoop(), a.sizeLoop(), a.scrubLoop(), a.keyLoop(), a.replicationLoop()},
+			Problems: problems,
+			Loops:    []reconcile.Loop{a.expiryLoop(), a.sizeLoop(), a.scrubLoop(), a.keyLoop(), a.replicationLoop()},
 			Findings: func(ctx context.Context, tx *store.Tx) []kit.Finding {
 				return append(a.findings(ctx, tx), replicationFindings(tx)...)
 			},

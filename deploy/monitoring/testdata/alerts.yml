@@ -26,6 +26,10 @@ MicaCertificateExpiring:
     - ['mica_certificate_lifetime_seconds{certificate="tls-cert"}', 31536000, 31536000]
     - ['mica_certificate_expiry_timestamp_seconds{certificate="six-days"}', 172800, 172800]
     - ['mica_certificate_lifetime_seconds{certificate="six-days"}', 518400, 518400]
+MicaCriticalProblem:
+  series:
+    - ['mica_problems{severity="critical",kind="host-down"}', 0, 1]
+    - ['mica_problems{severity="notice",kind="backups-off"}', 1, 1]
 MicaJobFailed:
   series:
     - ['mica_job_last_failure_timestamp_seconds', 7000, 10000]

@@ -22,7 +22,7 @@ import (
 
 // Commands returns the package's top-level commands.
 func Commands() []*cobra.Command {
-	return []*cobra.Command{hostCommand(), storageCommand(), replicationCommand(), rebalanceCommand(), cloudSettingCommand(), statusCommand()}
+	return []*cobra.Command{hostCommand(), storageCommand(), replicationCommand(), rebalanceCommand(), cloudSettingCommand(), statusCommand(), problemCommand()}
 }
 
 func hostCommand() *cobra.Command {

@@ -2,6 +2,7 @@ package host
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"net/url"
 	"slices"
@@ -14,23 +15,54 @@ import (
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/compute/cephcluster"
 	"github.com/micacloud/mica/controlplane/compute/copies"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 func statusCommand() *cobra.Command {
-	return cli.WithJSON(&cobra.Command{
-		Use: "status [MACHINE]", Short: "Show for each machine what is lost if it dies now, and what comes back", Args: cobra.MaximumNArgs(1),
-		Long: "Rehearse the loss of each machine with the code that would recover from it. Nothing is changed.\n" +
-			"With a machine's name, list each instance and each piece of data, with the command that brings it back.",
+	c := cli.WithJSON(&cobra.Command{
+		Use: "status [MACHINE]", Short: "Show the problems, and what is lost if a machine dies now", Args: cobra.MaximumNArgs(1),
+		Long: "List what needs attention. Then rehearse the loss of each machine with the code that would recover from it. Nothing is changed.\n" +
+			"With a machine's name, list each instance and each piece of data, with the command that brings it back.\n" +
+			"An account's profile gets only the account's problems. `mica problem list --json` has the problems as JSON.",
 		Example: "  mica status\n" +
+			"  mica status --check\n" +
 			"  mica status h1",
-		RunE: func(cmd *cobra.Command, args []string) error {
-			path := adminapi.PathOutlook
-			if len(args) > 0 {
-				path += "?" + url.Values{"machine": args}.Encode()
-			}
-			return cli.Show(cmd, path, printOutlook)
-		},
+		RunE: showStatus,
 	})
+	c.Flags().Bool("check", false, "show only the problems, and fail if one is a warning or critical and is not muted")
+	return c
+}
+
+func showStatus(cmd *cobra.Command, args []string) error {
+	switch {
+	case cli.Bool(cmd, "check") && len(args) > 0:
+		return cli.UsageError(cmd, errors.New("--check covers the whole cloud, and takes no machine"))
+	case cli.Bool(cmd, "check"):
+		return checkProblems(cmd)
+	case len(args) > 0:
+		return cli.Show(cmd, adminapi.PathOutlook+"?"+url.Values{"machine": args}.Encode(), printOutlook)
+	case cli.WantsJSON(cmd):
+		return cli.Show(cmd, adminapi.PathOutlook, printOutlook)
+	}
+
+	// An older server lists no problems, and an account's user gets no outlook.
+	problems, problemsErr := readProblems(cmd, url.Values{})
+	if problemsErr == nil {
+		printProblems(cmd, problems, false)
+	}
+	outlook, err := cli.Get[[]adminapi.Outlook](cmd, adminapi.PathOutlook)
+	switch {
+	case problemsErr == nil && apierr.Is(err, "Forbidden"):
+		return nil
+	case err != nil:
+		return err
+	case problemsErr != nil:
+		cmd.PrintErrln("The problems cannot be listed:", problemsErr)
+	}
+
+	cli.Println(cmd)
+	printOutlook(cmd, outlook)
+	return nil
 }
 
 func printOutlook(cmd *cobra.Command, all []adminapi.Outlook) {

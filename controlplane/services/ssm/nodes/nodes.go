@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/compute/quota"
+	"github.com/micacloud/mica/controlplane/monitor/problem"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/logs"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -54,6 +55,7 @@ func Extend(base kit.Service, env *kit.Env, quotas map[string]int, lines *logs.W
 		commandHistory.Loop("ssm-history"), sessionHistory.Loop("ssm-session-history"), automationHistory.Loop("ssm-automation-history"),
 		s.automationLoop(), s.windowLoop(), s.openingLoop())
 	out.Quotas = append(out.Quotas, quotaDocuments, quotaAssociations, quotaCommands, quotaSessions, quotaAutomations, quotaWindows)
+	out.Problems = problem.Join(windowProblems, associationProblems, automationProblems)
 	out.Findings, out.UnsetKeys = findings, unsetKeys
 	for _, name := range []string{"SendCommand", "CreateAssociation", "UpdateAssociation", "StartSession", "StartAutomationExecution",
 		"RegisterTaskWithMaintenanceWindow", "UpdateMaintenanceWindowTask"} {

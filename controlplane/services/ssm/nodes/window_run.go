@@ -267,8 +267,8 @@ func followTask(tx *store.Tx, t *model.WindowTaskRun, abandon string, late bool)
 // windowFindings lists the windows whose last opening has failed.
 func windowFindings(r store.Reader) (out []kit.Finding) {
 	for w := range store.MaintenanceWindows.List(r) {
-		if all := openings(r, w); !w.Due.IsZero() && len(all) > 0 && (all[0].Status == windowFailed || all[0].Status == windowTimedOut) {
-			out = append(out, kit.Finding{Resource: w.ARN(), Topic: "maintenance windows", Problem: "The last execution did not succeed. " + all[0].Details})
+		if o := failedOpening(r, w); o != nil && !w.Due.IsZero() {
+			out = append(out, kit.Finding{Resource: w.ARN(), Topic: "maintenance windows", Problem: "The last execution did not succeed. " + o.Details})
 		}
 	}
 	return out

@@ -1902,6 +1902,13 @@ export interface Problem {
     readonly "form"?: string;
   };
   readonly "muted"?: boolean;
+  readonly "needs"?: string;
+  readonly "count"?: number;
+}
+
+export interface ProblemTarget {
+  readonly "target": string;
+  readonly "severity"?: string;
 }
 
 export interface Session {

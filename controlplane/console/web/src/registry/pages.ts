@@ -8,6 +8,7 @@ import { imageBuilder } from "./image-builder.ts";
 import { inspector } from "./inspector.ts";
 import { organization } from "./organization.ts";
 import { page, type Page } from "./page.ts";
+import { problems } from "./problems.ts";
 import { secrets } from "./secrets.ts";
 import { stacks } from "./stacks.ts";
 
@@ -187,6 +188,7 @@ export const pages: readonly Page[] = [
   }),
   ...awsBackup,
 
+  ...problems,
   page({
     title: "Alarms", addresses: ["/monitoring"], group: "Monitoring",
     keywords: "cloudwatch metrics mute", finds: ["alarms"], command: "DescribeAlarms",

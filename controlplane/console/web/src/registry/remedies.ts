@@ -3,4 +3,5 @@ import type { Problem } from "../data/types.gen.ts";
 import type { Form } from "../parts/form.ts";
 
 export const remedies: Readonly<Record<string, (problem: Problem) => Promise<Form>>> = {
+  "start-instance": async (problem) => (await import("../forms/problems.ts")).startForm(problem),
 };

@@ -1,0 +1,33 @@
+export const problems = {
+  filter: "Severity",
+  all: "All",
+  muted: "Muted",
+  none: "Nothing needs attention.",
+  noneOfThese: "No problem has this severity.",
+  cut: (shown: number) => `Only the first ${shown} problems are shown.`,
+
+  start: "Start instance",
+  starts: (title: string) => `${title}. It starts again with its disks as they are.`,
+
+  mute: "Mute",
+  muteProblem: "Mute problem",
+  unmute: "Unmute",
+  mutes: (title: string) => `${title}. While it is muted, it is not counted or sent. Its account still sees it.`,
+  period: "For",
+  periods: { "1h": "1 hour", "24h": "1 day", "168h": "1 week", "720h": "30 days", "8760h": "1 year" },
+
+  targets: "Notifications",
+  noTargets: "Problems are not sent anywhere. Add a mail address or a webhook.",
+  add: "Add target",
+  sends: "Mica sends a problem when it has lasted a minute, when it gets worse, and when it has ended.",
+  target: "Mail address or webhook URL",
+  targetColumn: "Target",
+  lowest: "Send",
+  levels: { critical: "Only critical problems", warning: "Warnings and critical problems", notice: "All problems" },
+  test: "Test",
+  sendTest: "Send test message",
+  tests: (target: string) => `Sends one message to ${target} now.`,
+  delivered: "The test message was delivered.",
+  remove: "Remove",
+  removes: (target: string) => `Problems are no longer sent to ${target}.`,
+};

@@ -1,0 +1,52 @@
+package dlm
+
+import (
+	"context"
+
+	"github.com/micacloud/mica/controlplane/monitor/problem"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/aws/apierr"
+)
+
+var (
+	policyFailed = problem.Define(problem.Kind{
+		Name: "lifecycle-policy-failed", Severity: problem.Warning, Needs: "dlm:GetLifecyclePolicies",
+		Title: "Lifecycle policy {name} has failed", Page: "/storage/snapshots",
+		Many:       "lifecycle policies have failed",
+		Remedy:     problem.Remedy{Label: "Show snapshots", Command: "aws dlm update-lifecycle-policy --policy-id {id} --state ENABLED"},
+		QuotesHost: true,
+	})
+	policyUnmatched = problem.Define(problem.Kind{
+		Name: "lifecycle-policy-matches-nothing", Severity: problem.Warning, Needs: "dlm:GetLifecyclePolicies",
+		Title: "Lifecycle policy {name} matches no resource", Page: "/storage/snapshots",
+		Many:   "lifecycle policies match no resource",
+		Remedy: problem.Remedy{Label: "Show snapshots", Command: "aws dlm get-lifecycle-policy --policy-id {id}"},
+	})
+)
+
+func (r *Runner) problems(v store.View, scope problem.Scope) (out []problem.Problem) {
+	for p := range store.LifecyclePoliciesByOwner.Prefix(v, scope.Account) {
+		if p.Account == "" || !p.Enabled {
+			continue
+		}
+
+		// As in AWS, a policy keeps its error until it is enabled again.
+		failure := p.Message
+		if failure != "" {
+			failure = "Enable it again to clear this error: " + failure
+		}
+		if _, err := r.actFor(context.Background(), v.ReadOnly(), p, p.Owned); err != nil {
+			failure = apierr.From(err).Message
+		}
+		if failure != "" {
+			out = append(out, policyFailed.Of(p.Owned, p.ID, p.Description, failure))
+			continue
+		}
+
+		if d, err := Details(p); err == nil && p.Default == "" && targets(v, p, d, "") == nil {
+			cause := "No resource has its target tags, so it creates no snapshots. Tags are case-sensitive."
+			out = append(out, policyUnmatched.Of(p.Owned, p.ID, p.Description, cause))
+		}
+	}
+	return out
+}
