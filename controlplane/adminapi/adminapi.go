@@ -23,6 +23,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/rebalance"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/maintenance"
+	"github.com/micacloud/mica/controlplane/monitor/load"
 	"github.com/micacloud/mica/controlplane/monitor/problem"
 	"github.com/micacloud/mica/controlplane/selftest"
 	"github.com/micacloud/mica/controlplane/services/kit"
@@ -85,6 +86,8 @@ type API struct {
 	RecentLog func(ctx context.Context, row string) (any, error)
 	// Programs returns the versions of the connected agents, by host. It may be nil.
 	Programs func() map[string]string
+	// Loads has the present load of hosts and guests. It may be nil.
+	Loads *load.Latest
 	// KeepsQuorum reports whether the cluster keeps its quorum without the given server.
 	KeepsQuorum func(without string) bool
 	// ShutOut revokes a removed host's credentials. It is nil if hosts have none.
@@ -192,7 +195,9 @@ func (a *API) Register(handle func(pattern string, h http.HandlerFunc)) {
 	handle("GET /v1/instances/{id}/screen", a.joined("screen", Hosts.OpenScreen))
 	handle("GET /v1/instances/{id}/host-keys", answer(a.hostKeys))
 	handle("GET /v1/instances/{id}/boots", answer(a.boots))
-	handle("POST /v1/instances/{id}/migrate", answer(a.migrate))
+	a.registerMigration(handle)
+	a.registerInstanceActions(handle)
+	a.registerAccountJobs(handle)
 	handle("GET /v1/endpoints/{id}/tunnel", a.tunnel)
 	handle("GET /v1/ssm-sessions/{id}/channel", a.sessionChannel)
 	a.registerBackups(handle)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/monitor/load"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
@@ -19,6 +20,7 @@ import (
 func (a *API) registerHosts(handle func(pattern string, h http.HandlerFunc)) {
 	handle("GET /v1/hosts", answer(a.hosts))
 	handle("GET /v1/hosts/{id}", answer(a.host))
+	handle("GET /v1/hosts/{id}/guests", answer(a.guestLoads))
 	handle("GET /v1/hosts/{id}/doctor", answer(a.diagnose))
 	handle("GET /v1/instances/{id}/outside-ipv6", answer(a.outsideIPv6))
 	handle("PATCH /v1/hosts/{id}", answer(a.setHost))
@@ -57,6 +59,8 @@ type HostView struct {
 	Waits             string     // which change that the host has reported needs the operator's approval
 	Program           string     `json:",omitempty"` // the version of its agent, while that is connected
 	FullPools         []string   `json:",omitempty"` // the names of its pools that are nearly full
+	// Load is measured. It is nil while the host is down or reports no metrics.
+	Load *load.Load `json:",omitempty"`
 }
 
 // State returns a short status that shows whether the host accepts instances.
@@ -110,14 +114,9 @@ func (a *API) hosts(r *http.Request) (any, error) {
 		return nil, err
 	}
 	out := []HostView{}
-	var programs map[string]string
-	if a.Programs != nil {
-		programs = a.Programs()
-	}
+	programs := a.programs()
 	for h := range store.Hosts.List(v) {
-		row := hostView(v, h)
-		row.Program = programs[h.ID]
-		out = append(out, row)
+		out = append(out, a.liveHostView(v, h, programs))
 	}
 	return out, nil
 }
@@ -144,7 +143,7 @@ func (a *API) host(r *http.Request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	out := HostDetail{HostView: hostView(v, h), Instances: []InstanceView{}, Reservations: map[string]int{}}
+	out := HostDetail{HostView: a.liveHostView(v, h, a.programs()), Instances: []InstanceView{}, Reservations: map[string]int{}}
 	for b := range store.BootsByHost.All(v, h.ID) {
 		if i := store.Instances.Get(v, b.Instance); i != nil && b.Phase < model.PhaseEnded {
 			out.Instances = append(out.Instances, a.view(v, i))

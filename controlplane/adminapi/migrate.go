@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/services/jobs"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
@@ -18,32 +19,63 @@ type Migration struct {
 	Why      string `json:"why"`   // why that host was chosen
 	// Volumes are set instead of Epoch for a stopped instance. They are being copied.
 	Volumes []string `json:"volumes,omitempty"`
+	// Job follows the migration. It is empty in a preview, and during an upgrade from a release without such jobs.
+	Job string `json:"job,omitempty"`
+}
+
+func (a *API) registerMigration(handle func(pattern string, h http.HandlerFunc)) {
+	handle("GET /v1/instances/{id}/migrate", answer(a.previewMigration))
+	handle("POST /v1/instances/{id}/migrate", answer(a.migrate))
 }
 
 // migrate begins to move an instance to another host.
 func (a *API) migrate(r *http.Request) (any, error) {
 	var out Migration
-	err := a.DB.Update(r.Context(), store.Meta{Action: "MigrateInstance", Actor: "operator"}, func(tx *store.Tx) error {
-		i, err := find(tx, r.PathValue("id"))
-		if err != nil {
+	err := a.DB.Update(r.Context(), store.Meta{Action: "MigrateInstance", Actor: "operator"}, func(tx *store.Tx) (err error) {
+		if out, err = a.beginMigration(tx, r); err != nil {
 			return err
 		}
-		to, err := requestedHost(tx, r)
-		if err != nil {
-			return err
-		}
-		if lifecycle.State(tx, i) == model.StateStopped {
-			out, err = a.moveStopped(tx, i, to)
-			return err
-		}
-		b, err := lifecycle.Migrate(tx, i.ID, to, "operator", a.Placement)
-		if err != nil {
-			return err
-		}
-		out = Migration{Instance: i.ID, From: b.Move.From, To: b.Host, Epoch: b.Epoch, Why: b.Placement}
-		return nil
+
+		move := jobs.Migration{Instance: out.Instance, From: out.From, To: out.To, Epoch: out.Epoch, Volumes: out.Volumes}
+		out.Job, err = jobs.FollowMigration(r.Context(), a.Services, tx, move)
+		return err
 	})
 	return out, err
+}
+
+// previewMigration runs the migration's first transaction on a copy of the state.
+func (a *API) previewMigration(r *http.Request) (any, error) {
+	v, err := a.read(r)
+	if err != nil {
+		return nil, err
+	}
+
+	var out Migration
+	_, err = store.Rehearse(v, func(tx *store.Tx) (err error) {
+		out, err = a.beginMigration(tx, r)
+		return err
+	})
+	return out, err
+}
+
+func (a *API) beginMigration(tx *store.Tx, r *http.Request) (Migration, error) {
+	i, err := find(tx, r.PathValue("id"))
+	if err != nil {
+		return Migration{}, err
+	}
+	to, err := requestedHost(tx, r)
+	if err != nil {
+		return Migration{}, err
+	}
+	if lifecycle.State(tx, i) == model.StateStopped {
+		return a.moveStopped(tx, i, to)
+	}
+
+	b, err := lifecycle.Migrate(tx, i.ID, to, "operator", a.Placement)
+	if err != nil {
+		return Migration{}, err
+	}
+	return Migration{Instance: i.ID, From: b.Move.From, To: b.Host, Epoch: b.Epoch, Why: b.Placement}, nil
 }
 
 func (a *API) moveStopped(tx *store.Tx, i *model.Instance, to string) (out Migration, err error) {

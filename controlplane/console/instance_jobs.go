@@ -46,6 +46,10 @@ func startClone(r *http.Request, client instancesnapshot.Client, in snapshotRequ
 func shownJobs(all []*instancesnapshot.Job, now time.Time) []InstanceJob {
 	out, superseded := []InstanceJob{}, map[string]bool{}
 	for _, j := range all {
+		if j.Kind == "migration" { // it has its own notice
+			continue
+		}
+
 		done := !j.Ended.IsZero()
 		if !done || (j.Own && !superseded[j.Kind] && now.Sub(j.Ended) <= jobShown) {
 			out = append([]InstanceJob{{j.ID, j.Kind, j.Name, j.Progress, done, j.Error, j.Result}}, out...)

@@ -92,6 +92,8 @@ type Config struct {
 	UseVolumesWhileLoading bool
 	// GuestMetrics enables measuring the guests' resource usage and sending it to the servers.
 	GuestMetrics bool
+	// SimLoad makes a simulated host report an invented load for itself and its guests.
+	SimLoad bool
 
 	// Storage names the shared storage that Images is on. It is empty for local storage.
 	Storage string

@@ -105,13 +105,17 @@ func (b *measurementQueue) take() (all []*agentpb.Measurement) {
 // measure measures the guests and the host, and sends the results to the servers, until ctx ends. A measurement's
 // timestamp is the start of its period.
 func (a *Agent) measure(ctx context.Context) {
+	if a.cfg.SimLoad && a.cfg.GuestMetrics {
+		a.simulateMetrics(ctx)
+		return
+	}
+
 	h, ok := a.cfg.Hypervisor.(hypervisor.UsageMeter)
 	if !ok || a.cfg.Kernel == nil || !a.cfg.GuestMetrics {
 		return
 	}
 
 	m := &meter{last: map[[2]string]reading{}, startedAt: time.Now()}
-	hostMeasured := false
 	for minute := time.Now().Truncate(time.Minute); ; {
 		began := time.Now().Truncate(measureEvery)
 		if !backoff.Sleep(ctx, time.Until(began.Add(measureEvery))) {
@@ -137,15 +141,9 @@ func (a *Agent) measure(ctx context.Context) {
 			cancel()
 		}
 
-		// A cloud without guests then sends no measurements, so its servers need not start their metrics database.
-		if len(boots) > 0 {
-			values := m.hostValues(os.DirFS("/"))
-			if hostMeasured { // skip the first reading after a time without guests, because it covers all of that time
-				m.add(a.cfg.HostID, began, values)
-			}
-		}
+		m.add(a.cfg.HostID, began, m.hostValues(os.DirFS("/")))
 
-		minute, hostMeasured = next, len(boots) > 0
+		minute = next
 		a.readConsoles(m, boots)
 		maps.DeleteFunc(m.last, func(_ [2]string, r reading) bool { return time.Since(r.at) > 3*time.Minute })
 		m.unsent = append(m.unsent, a.queuedMeasurements.take()...)

@@ -19,6 +19,12 @@ func (m *meter) hostValues(root fs.FS) map[string]float64 {
 		if known && knownIdle && busy+idle > 0 {
 			values["CPUUtilization"] = percent(busy / (busy + idle))
 		}
+
+		// The kernel's iowait counter can decrease. That reading is then left out.
+		waited, _, knownWait := m.delta("host", "iowait", t[4])
+		if known && knownIdle && knownWait && busy+idle > 0 {
+			values["IOWait"] = percent(waited / (busy + idle))
+		}
 	}
 
 	total, available := numbersAfter(root, "proc/meminfo", "MemTotal:"), numbersAfter(root, "proc/meminfo", "MemAvailable:")

@@ -28,7 +28,10 @@ func TestHostValues(t *testing.T) {
 	}
 	got = m.hostValues(machine("cpu  4750794 1288 1332033 2101711 31609 0 38461 128756 16 0",
 		"    8621      152   803342     3847   140168   103496  6697880   195372        0   108912   272483\n", "1500\n"))
-	want := map[string]float64{"CPUUtilization": 30, "MemoryUtilization": 25, "DiskReadBytes": 1024, "DiskWriteBytes": 4096, "NetworkIn": 500, "NetworkOut": 0}
+	want := map[string]float64{
+		"CPUUtilization": 30, "IOWait": 10, "MemoryUtilization": 25,
+		"DiskReadBytes": 1024, "DiskWriteBytes": 4096, "NetworkIn": 500, "NetworkOut": 0,
+	}
 	if !maps.Equal(got, want) {
 		t.Errorf("the second reading is %v, want %v", got, want)
 	}

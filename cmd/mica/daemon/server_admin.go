@@ -27,7 +27,7 @@ func (s *serverProcess) newOperator(types *ec2.TypeTable, rootKey, rootSecret st
 	cfg := s.cfg
 	selfTests := s.newSelfTests(types)
 	api := &adminapi.API{
-		DB: s.bus, Hosts: s.dispatch, Programs: s.dispatch.AgentVersions, Log: s.log,
+		DB: s.bus, Hosts: s.dispatch, Programs: s.dispatch.AgentVersions, Loads: &s.dispatch.Loads, Log: s.log,
 		Maintenance: s.newMaintenance(selfTests.Kind), SelfTests: selfTests,
 		Backups: s.newBackups(), Placement: cfg.Policy(), Quotas: s.quotas(types), Services: s.services,
 		RegisterImage: s.registerImage, EnsureAccount: s.ensureAccount, ShutOut: cluster.ShutOut, ReadLog: s.readLog,

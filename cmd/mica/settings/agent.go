@@ -64,6 +64,7 @@ type Agent struct {
 	SimVCPUs     int      `flag:"sim-vcpus"`
 	SimDevices   int      `flag:"sim-devices"`
 	SimMemory    string   `flag:"sim-memory"`
+	SimLoad      bool     `flag:"sim-load"`
 
 	// Check derives these fields from the settings above.
 	BGP           bgp.Settings   `flag:"-"`
@@ -129,6 +130,7 @@ func hostFlags(f *pflag.FlagSet) {
 	f.Int("sim-arm64-hosts", 0, "`number` of the simulated hosts that are arm64, counted from the last")
 	f.Int("sim-vcpus", 64, "`number` of CPUs of each simulated host")
 	f.Int("sim-devices", 0, "`number` of GPUs, of USB sticks and of disks that each simulated host has")
+	f.Bool("sim-load", false, "make simulated hosts and guests report an invented load, so that their charts have data")
 	f.String("sim-memory", "256G", "memory `size` of each simulated host, with the unit M, G or T")
 	f.String("maintenance-hook", "", "executable `file` that mica host maintain runs as root when this host is empty "+
 		"(default: /etc/mica/maintenance-hook, if it exists and Mica runs as a systemd service)")

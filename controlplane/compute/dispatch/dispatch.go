@@ -24,6 +24,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/monitor/load"
 	"github.com/micacloud/mica/controlplane/monitor/metric"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/reconcile"
@@ -66,6 +67,8 @@ type Server struct {
 	Keys *seal.Keyring
 	// Metrics stores the hosts' measurements. If it is nil, they are not stored.
 	Metrics metric.Store
+	// Loads has the latest measurements of the hosts and their guests.
+	Loads load.Latest
 	// OperatorAccount is the account that owns the metrics of the hosts themselves.
 	OperatorAccount string
 	// ChargeTransfer records the network traffic that a host has metered in the billing ledger. It may be nil.

@@ -43,7 +43,16 @@ func (s *Server) Measure(ctx context.Context, in *agentpb.Measurements) (*agentp
 		}
 
 		owner, metrics := metricsFor(v, in.HostId, m)
+		if len(metrics) > 0 && store.Instances.Get(v, m.Of) != nil {
+			s.Loads.Record(in.HostId, m.Of, m.Values, v.Now())
+		}
 		if h := store.Hosts.Get(v, in.HostId); h != nil && m.Of == h.ID {
+			s.Loads.Record(h.ID, h.ID, m.Values, v.Now())
+
+			// A cloud without instances stores no history, so its servers need not start their metrics database.
+			if store.Instances.Len(v) == 0 {
+				continue
+			}
 			owner, metrics = model.Owned{Account: s.OperatorAccount, Region: h.Region}, []model.Metric{metric.Named("Mica/Hosts", "", "HostId", h.ID)}
 		}
 
@@ -56,6 +65,10 @@ func (s *Server) Measure(ctx context.Context, in *agentpb.Measurements) (*agentp
 				out = append(out, metric.Series{Owner: owner, Metric: of, Unit: unitOf(name), Source: m.Of, Samples: []metric.Sample{metric.One(at, value)}})
 			}
 		}
+	}
+
+	if len(out) == 0 {
+		return &agentpb.MeasureReply{}, nil
 	}
 	return &agentpb.MeasureReply{}, s.Metrics.Put(out)
 }
@@ -128,7 +141,7 @@ func unitOf(name string) string {
 	switch {
 	case name == "TargetResponseTime":
 		return "Seconds"
-	case strings.HasSuffix(name, "Utilization"), name == "CPUSteal":
+	case strings.HasSuffix(name, "Utilization"), name == "CPUSteal", name == "IOWait":
 		return "Percent"
 	case strings.HasSuffix(name, "Bytes"), name == "NetworkIn", name == "NetworkOut":
 		return "Bytes"

@@ -99,8 +99,40 @@ var operatorRoutes = map[string]recipe{
 		}
 		return mica("encryption "+onOrOff(in)).flag("rotate-every", in.duration("rotate_every_seconds", time.Second))
 	}),
-	"POST instances/*/migrate": plain("instance migrate", "to"),
-	"POST tokens":              one(func(input) *command { return mica("token create").flag("role", "agent") }),
+	"POST instances/*/migrate":   plain("instance migrate", "to"),
+	"POST instances/*/start":     plain("instance admin start"),
+	"POST instances/*/reboot":    plain("instance admin reboot"),
+	"POST instances/*/terminate": plain("instance admin terminate"),
+	"POST instances/*/stop": one(func(in input) *command {
+		return mica("instance admin stop", in.ids[0]).from(in, "reason", "force", "ignore-protection")
+	}),
+	"POST account-jobs/*/cancel": one(func(input) *command { return missing }),
+
+	"GET jobs":                     plain("cluster job list"),
+	"PATCH hosts/*":                one(func(in input) *command { return hostSettings(mica("host set", in.ids[0]), in) }),
+	"POST hosts/*/approve":         plain("host approve"),
+	"POST hosts/*/retire":          plain("host retire"),
+	"POST hosts/*/restore":         plain("host restore"),
+	"DELETE hosts/*":               one(func(in input) *command { return mica("host delete", in.ids[0]).set("lost", in.is("lost")) }),
+	"POST hosts/*/failover":        one(failover),
+	"POST hosts/*/failover-chosen": one(failover),
+	"DELETE members/*": one(func(in input) *command {
+		return mica("cluster delete", in.ids[0]).set("force", in.is("force")).set("lost", in.is("lost"))
+	}),
+	"POST buckets/failover": one(func(in input) *command { return mica("bucket failover", in.text("server")) }),
+
+	"GET replication":        plain("replication status"),
+	"PATCH replication":      one(replicationSettings),
+	"POST replication/*/now": plain("replication now"),
+	"PUT replication/*/peer": one(func(in input) *command {
+		return mica("replication set", in.ids[0]).flag("peer", cmp.Or(in.text("peer"), "auto")).from(in, "pool")
+	}),
+	"PUT peer-copies": one(func(in input) *command {
+		return mica("peer-copies "+onOrOff(in)).flag("every", in.duration("interval_seconds", time.Second))
+	}),
+	"POST peer-copies/verify": plain("peer-copies verify"),
+
+	"POST tokens": one(func(input) *command { return mica("token create").flag("role", "agent") }),
 	"POST joining": one(func(in input) *command {
 		return mica("token create").flag("role", "agent").flag("cluster-listen", in.text("Address"))
 	}),

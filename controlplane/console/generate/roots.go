@@ -9,16 +9,20 @@ import (
 	"github.com/micacloud/mica/controlplane/client/recipe"
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/compute/cephcluster"
+	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/compute/cpumodel"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/rebalance"
 	"github.com/micacloud/mica/controlplane/compute/replication"
+	"github.com/micacloud/mica/controlplane/compute/retire"
 	"github.com/micacloud/mica/controlplane/console"
 	"github.com/micacloud/mica/controlplane/console/equivalent"
 	"github.com/micacloud/mica/controlplane/maintenance"
+	"github.com/micacloud/mica/controlplane/monitor/load"
 	"github.com/micacloud/mica/controlplane/monitor/problem"
 	"github.com/micacloud/mica/controlplane/services/course"
 	"github.com/micacloud/mica/controlplane/services/iam"
+	"github.com/micacloud/mica/controlplane/services/jobs"
 	"github.com/micacloud/mica/controlplane/state/consensus"
 	"github.com/micacloud/mica/controlplane/tenancy/accounts"
 	"github.com/micacloud/mica/hostagent/agent"
@@ -30,6 +34,15 @@ type roots struct {
 	// The operator's API: hosts and servers.
 	Host                adminapi.HostView
 	HostDetail          adminapi.HostDetail
+	HostChange          adminapi.HostChange
+	Load                load.Load
+	GuestLoad           adminapi.GuestLoad
+	DataItem            copies.Item
+	Retirement          retire.Status
+	ServerRemoval       cluster.Removal
+	PeerCopies          backup.PeerStatus
+	Migration           adminapi.Migration
+	AnyAccountJob       jobs.Summary
 	CephStatus          cephcluster.Status
 	Outlook             adminapi.Outlook
 	Replication         adminapi.ReplicationView

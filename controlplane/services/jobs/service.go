@@ -25,8 +25,12 @@ func With(others ...*job.Kind) func(*kit.Env) kit.Service {
 	return func(env *kit.Env) kit.Service { return newService(env, others) }
 }
 
+func ownKinds() []*job.Kind {
+	return []*job.Kind{rollbackKind, cloneKind, resizeKind, importKind, migrationKind}
+}
+
 func newService(env *kit.Env, others []*job.Kind) kit.Service {
-	s := &service{job.Engine{Env: env, Kinds: append([]*job.Kind{rollbackKind, cloneKind, resizeKind, importKind}, others...)}}
+	s := &service{job.Engine{Env: env, Kinds: append(ownKinds(), others...)}}
 	spec := func(name string, mutates bool) wire.Spec {
 		return wire.Spec{Service: api.Service.Name, Name: name, Resource: "job", Mutates: mutates}
 	}
@@ -87,6 +91,9 @@ func (s *service) find(c *action.Call, id string) (*model.Job, error) {
 // findOwn is find for a change, which only the job's user and the account's root may make.
 func (s *service) findOwn(c *action.Call, id string) (*model.Job, error) {
 	j, err := s.find(c, id)
+	if err == nil && j.Kind == migrationName {
+		return nil, apierr.WithStatus(403, "AccessDeniedException", "Only the cloud's operator can change the migration %s.", j.ID)
+	}
 	if err == nil && j.User != c.Identity.ARN() && !c.Identity.IsRoot() {
 		return nil, apierr.WithStatus(403, "AccessDeniedException", "Only %s and the account's root user can change the job %s.", j.User, j.ID)
 	}
@@ -106,10 +113,17 @@ func (s *service) cancelJob(c *action.Call, in *api.CancelJobRequest) (*api.Canc
 	if err != nil {
 		return nil, err
 	}
-	if j.Kind == stackKind {
-		return nil, apierr.New("ConflictException", "To stop the stack %s, use aws cloudformation cancel-update-stack or delete-stack.", j.Name)
+	return &api.CancelJobResponse{}, cancel(&s.Engine, c.Tx, j)
+}
+
+func cancel(e *job.Engine, tx *store.Tx, j *model.Job) error {
+	switch j.Kind {
+	case stackKind:
+		return refuse("To stop the stack %s, use aws cloudformation cancel-update-stack or delete-stack.", j.Name)
+	case migrationName:
+		return cancelMigration(tx, j)
 	}
-	return &api.CancelJobResponse{}, s.Cancel(c.Tx, j)
+	return e.Cancel(tx, j)
 }
 
 func (s *service) deleteJob(c *action.Call, in *api.DeleteJobRequest) (*api.DeleteJobResponse, error) {

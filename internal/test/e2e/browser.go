@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"strings"
+	"testing"
 	"time"
 
 	"github.com/chromedp/cdproto/browser"
@@ -23,6 +24,12 @@ type Browser struct {
 	Trouble []string // errors from the page's scripts and its content security policy
 
 	inspected map[string]bool
+}
+
+// BrowserAt opens the console of a cloud that the caller has started, such as a lab. address is its HTTP address.
+func BrowserAt(t testing.TB, address string, keys Keys) *Browser {
+	t.Helper()
+	return (&Mica{t: t, HTTP: address, Keys: keys}).Browser()
 }
 
 // Browser opens the console. The browser ends with the test.

@@ -71,7 +71,7 @@ func TestConsoleDevices(t *testing.T) {
 	m.ImportTiny()
 	b := m.Browser()
 	b.SignIn()
-	b.Do(chromedp.Navigate(b.At("/hosts")))
+	b.Do(chromedp.Navigate(b.At("/devices")))
 	b.Sees("No devices are offered")
 	b.Click("Add device…")
 	b.Submit("Host", host, "Device", "Simulated GPU", "Class", "gpu")
@@ -98,7 +98,7 @@ func TestConsoleDevices(t *testing.T) {
 	b.Submit("zigbee", "off")
 	m.waitDevice("zigbee", adminapi.DeviceFree)
 
-	b.Do(chromedp.Navigate(b.At("/hosts")))
+	b.Do(chromedp.Navigate(b.At("/devices")))
 	b.Sees("needs a wipe")
 	b.Inspect("page hosts with devices")
 	b.Click("Mark as wiped…")

@@ -55,7 +55,7 @@ func TestConsoleOutsideIPv6(t *testing.T) {
 		}
 	}
 	o := newOwner(t, m)
-	o.open("Hosts")
+	o.open("Cluster")
 	o.Sees("a simulated host has no BGP sessions")
 	o.Inspect("hosts with BGP")
 	o.Do(chromedp.Navigate(o.At("/instances/" + web)))

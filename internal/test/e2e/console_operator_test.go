@@ -61,10 +61,10 @@ func (o *owner) drainHost() {
 	web := o.fleetInstance("web")
 	host := askAdmin[adminapi.HostView](o, "/v1/hosts/"+web.Host).Name
 	o.open("Hosts")
-	o.ClickInRow(host, "Data")
-	o.Sees("the latest other copy of this instance")
-	o.Inspect("dialog data of a host")
-	o.ClickInRow(host, "Close")
+	o.ClickInRow(host, host)
+	o.Sees("The latest other copy of this instance")
+	o.Inspect("page host with data")
+	o.open("Hosts")
 	o.ClickInRow(host, "Drain…")
 	o.Submit()
 	o.until(host+" to be drained", `(host) => [...document.querySelectorAll("table.hosts tr")].some((row) =>
@@ -157,6 +157,8 @@ func (o *owner) seeOtherAccountsInstance(name, account string) {
 	host := askAdmin[adminapi.HostView](o, "/v1/hosts/"+i.Host).Name
 	o.open("Hosts")
 	o.ClickInRow(host, host)
+	o.Do(chromedp.Click(`.tabs a[href$="/instances"]`))
+	o.Click("Show in All instances")
 	o.Sees("Instances on " + host)
 	o.until("the row of "+name, `(...texts) => [...document.querySelectorAll("tr")].some((row) => texts.every((text) => row.innerText.includes(text)))`,
 		name, account, host, i.Type, i.PrivateIP, "running")
@@ -282,7 +284,7 @@ func TestConsoleOperatorRefusals(t *testing.T) {
 		window.fetch = async (url, init) => url.includes("operator/fleet") ? new Response("old leader", {status: 404}) : real(url, init)}; 0`, nil))
 	o.open("Hosts")
 	o.Sees("old leader")
-	o.Sees("has no instances. A host reports metrics only")
+	o.Do(chromedp.WaitVisible("table.hosts"))
 	m.CLI("host", "drain", askAdmin[[]adminapi.HostView](o, "/v1/hosts")[0].Name)
 	o.Sees("drained")
 	o.Inspect("page hosts with an old leader")

@@ -91,7 +91,7 @@ func TestConsolePoolsAndDrives(t *testing.T) {
 	fill()
 	home()
 	o.Sees("The pool bulk on")
-	o.open("Hosts")
+	o.Do(chromedp.Navigate(o.At("/hosts/" + c.host + "/storage")))
 	o.Sees("nearly full")
 	o.Sees("QEMU NVMe Ctrl")
 	o.Inspect("hosts with pools and drives")

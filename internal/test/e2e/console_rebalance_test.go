@@ -14,13 +14,16 @@ import (
 )
 
 // joinMigratingHost adds a simulated host of 4 CPUs to zone b, which can migrate guests.
-func (m *Mica) joinMigratingHost(cluster, name, processor string) {
+func (m *Mica) joinMigratingHost(cluster, name, processor string, flags ...string) {
 	m.t.Helper()
 	dir, token := filepath.Join(m.Dir, name), strings.TrimSpace(m.CLI("token", "create", "--role", "agent"))
 	_, port, _ := net.SplitHostPort(testkit.FreeAddress(m.t))
-	m.startProgram(exec.Command(m.Bin, "agent", "--join", "https://"+cluster, "--token", token, "--hypervisor", "sim", "--zone", "b",
-		"--host-name", name, "--data-dir", dir, "--run-dir", dir+"-run",
-		"--sim-vcpus", "4", "--sim-cpu-models", processor, "--underlay", "127.0.0.1", "--migration-port", port))
+	args := []string{
+		"agent", "--join", "https://" + cluster, "--token", token, "--hypervisor", "sim", "--zone", "b",
+		"--host-name", name, "--data-dir", dir, "--run-dir", dir + "-run",
+		"--sim-vcpus", "4", "--sim-cpu-models", processor, "--underlay", "127.0.0.1", "--migration-port", port,
+	}
+	m.startProgram(exec.Command(m.Bin, append(args, flags...)...))
 	m.waitForHost(name)
 }
 
@@ -33,7 +36,7 @@ func TestConsoleRebalancing(t *testing.T) {
 	m.joinMigratingHost(cluster, "haswell", "Haswell")
 	m.CLI("host", "cordon", "haswell")
 	o := newOwner(t, m)
-	o.open("Hosts")
+	o.open("Cluster")
 	o.Sees("Host haswell limits guests to x86-64-v3")
 	o.Inspect("page hosts with a limited CPU model")
 	o.ClickInRow("limits guests", "Change…")

@@ -94,9 +94,10 @@ func TestConsoleTools(t *testing.T) {
 	}
 
 	b.Click("Home")
-	b.Do(chromedp.Navigate(b.At("/hosts")))
+	b.Do(chromedp.Navigate(b.At("/cluster")))
 	b.Click("Raft log")
 	b.Sees("ec2:DeleteVolume") // in the servers' log
+	b.open("Hosts")
 	b.Click("Add host")
 	b.Submit()
 	b.Sees("mica agent --join https://127.0.0.1:")

@@ -10,7 +10,7 @@ import (
 func TestConsoleEncryption(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	o := newOwner(t, Start(t, Options{Sim: true, Flags: []string{"--sim-hosts", "2"}}))
-	o.open("Hosts")
+	o.open("Cluster")
 	o.Click("Turn on encryption…")
 	o.Submit("Replace keys after (days)", "7")
 	o.Sees("is encrypted with WireGuard. Keys are replaced every 7 days.")

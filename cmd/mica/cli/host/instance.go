@@ -23,7 +23,7 @@ func InstanceCommand(verbs ...*cobra.Command) *cobra.Command {
 	return cli.Group(&cobra.Command{
 		Use: "instance", Short: "List, migrate and adopt instances",
 	},
-		append(verbs, migrateCommand(), adoptCommand(), endCommand())...)
+		append(verbs, migrateCommand(), adminCommand(), adoptCommand(), endCommand())...)
 }
 
 func migrateCommand() *cobra.Command {

@@ -7,6 +7,7 @@ import "./components.css";
 import "./frame.css";
 import "./layout.css";
 import "./pages.css";
+import "./styles/hosts.css";
 import { json, onSessionEnd } from "./data/api.ts";
 import { cloud, useCloud } from "./data/cloud.ts";
 import { comeBack } from "./data/issuer.ts";

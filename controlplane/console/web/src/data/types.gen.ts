@@ -26,6 +26,7 @@ export interface Host {
   readonly "Waits": string;
   readonly "Program"?: string;
   readonly "FullPools"?: ReadonlyArray<string>;
+  readonly "Load"?: Load;
   readonly "ID": string;
   readonly "Region": string;
   readonly "Zone": string;
@@ -192,23 +193,7 @@ export interface HostDetail {
     readonly "used_bytes": number;
     readonly "leaving"?: boolean;
   }>;
-  readonly "Only"?: ReadonlyArray<{
-    readonly "kind": string;
-    readonly "id": string;
-    readonly "name"?: string;
-    readonly "account": string;
-    readonly "instance"?: string;
-    readonly "volume"?: string;
-    readonly "saved"?: string;
-    readonly "snapshot"?: string;
-    readonly "backup"?: string;
-    readonly "peer"?: string;
-    readonly "kept"?: boolean;
-    readonly "starts_on"?: string;
-    readonly "stopped"?: string;
-    readonly "left"?: string;
-    readonly "note"?: string;
-  }>;
+  readonly "Only"?: ReadonlyArray<DataItem>;
   readonly "UsedVCPUs": number;
   readonly "UsedMemoryMiB": number;
   readonly "ReservedMemoryMiB": number;
@@ -234,6 +219,7 @@ export interface HostDetail {
   readonly "Waits": string;
   readonly "Program"?: string;
   readonly "FullPools"?: ReadonlyArray<string>;
+  readonly "Load"?: Load;
   readonly "ID": string;
   readonly "Region": string;
   readonly "Zone": string;
@@ -370,6 +356,112 @@ export interface HostDetail {
   readonly "Disks": number;
   readonly "Transfers": boolean;
   readonly "Features": ReadonlyArray<string> | null;
+}
+
+export interface HostChange {
+  readonly "host": string;
+  readonly "stopped"?: ReadonlyArray<string>;
+  readonly "moving"?: ReadonlyArray<string>;
+  readonly "waiting"?: ReadonlyArray<string>;
+  readonly "why"?: Readonly<Record<string, string>>;
+  readonly "loss"?: ReadonlyArray<DataItem>;
+  readonly "left"?: ReadonlyArray<DataItem>;
+  readonly "digest"?: string;
+  readonly "absent"?: ReadonlyArray<string>;
+  readonly "stays"?: ReadonlyArray<DataItem>;
+}
+
+export interface Load {
+  readonly "CPU"?: number;
+  readonly "Memory"?: number;
+  readonly "IOWait"?: number;
+  readonly "DiskRead"?: number;
+  readonly "DiskWrite"?: number;
+  readonly "NetworkIn"?: number;
+  readonly "NetworkOut"?: number;
+}
+
+export interface GuestLoad {
+  readonly "Instance": string;
+  readonly "VCPUs": number;
+  readonly "MemoryMiB": number;
+  readonly "Load"?: Load;
+}
+
+export interface DataItem {
+  readonly "kind": string;
+  readonly "id": string;
+  readonly "name"?: string;
+  readonly "account": string;
+  readonly "instance"?: string;
+  readonly "volume"?: string;
+  readonly "saved"?: string;
+  readonly "snapshot"?: string;
+  readonly "backup"?: string;
+  readonly "peer"?: string;
+  readonly "kept"?: boolean;
+  readonly "starts_on"?: string;
+  readonly "stopped"?: string;
+  readonly "left"?: string;
+  readonly "note"?: string;
+}
+
+export interface Retirement {
+  readonly "retiring": boolean;
+  readonly "done": boolean;
+  readonly "guests": number;
+  readonly "volumes": number;
+  readonly "snapshots": number;
+  readonly "problems"?: ReadonlyArray<string>;
+}
+
+export interface ServerRemoval {
+  readonly "KeepsAuthority": boolean;
+  readonly "Loss"?: ReadonlyArray<DataItem>;
+}
+
+export interface PeerCopies {
+  readonly "items": ReadonlyArray<{
+    readonly "kind": string;
+    readonly "names"?: ReadonlyArray<string>;
+    readonly "hosts"?: ReadonlyArray<string>;
+    readonly "saved"?: string;
+    readonly "verified"?: string;
+    readonly "pending"?: boolean;
+    readonly "problem"?: string;
+    readonly "repaired_on"?: string;
+  }> | null;
+  readonly "key_unseen"?: boolean;
+  readonly "enabled": boolean;
+  readonly "interval_seconds"?: number;
+}
+
+export interface Migration {
+  readonly "instance": string;
+  readonly "from": string;
+  readonly "to": string;
+  readonly "epoch": number;
+  readonly "why": string;
+  readonly "volumes"?: ReadonlyArray<string>;
+  readonly "job"?: string;
+}
+
+export interface AnyAccountJob {
+  readonly "id": string;
+  readonly "kind": string;
+  readonly "account": string;
+  readonly "subject": string;
+  readonly "name": string;
+  readonly "state": string;
+  readonly "progress"?: string;
+  readonly "error"?: string;
+  readonly "result"?: string;
+  readonly "from"?: string;
+  readonly "to"?: string;
+  readonly "cancelable"?: boolean;
+  readonly "started_by": string;
+  readonly "created": string;
+  readonly "ended"?: string;
 }
 
 export interface CephStatus {

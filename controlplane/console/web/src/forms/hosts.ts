@@ -1,13 +1,14 @@
-/** Forms that drain a host and undo the drain. */
+/** Forms that edit, approve and drain a host, and undo the drain. */
 import { json } from "../data/api.ts";
 import { cloud } from "../data/cloud.ts";
 import { accountName } from "../data/fleet-search.ts";
 import type { FleetInstance, Host, Started } from "../data/types.gen.ts";
 import type { Form } from "../parts/form.ts";
+import { hostFormWords } from "../words/host-pages.ts";
 import { hostWords as w } from "../words/hosts.ts";
 
 /** Changes a host, and waits until the page shows the result. */
-export async function changeHost(h: Host, action: "cordon" | "uncordon" | "drain"): Promise<void> {
+export async function changeHost(h: Host, action: "cordon" | "uncordon" | "drain" | "approve"): Promise<void> {
   await json(`operator/hosts/${h.ID}/${action}`, "POST");
   await cloud.operator();
 }
@@ -35,6 +36,36 @@ export function startDrainedForm(h: Host): Form {
       await cloud.operator();
       const failed = left.filter((i) => !started.has(i.ID)).map((i) => `${label(i)}: ${reasons[i.ID]?.replace(/\.?$/, ".")}`);
       if (failed.length > 0) throw new Error(w.notStarted(failed, stopped.length));
+    },
+  };
+}
+
+export const approveForm = (h: Host): Form => ({
+  action: hostFormWords.approveHost(h.Name),
+  text: hostFormWords.approves(h.Waits),
+  run: () => changeHost(h, "approve"),
+});
+
+export function editHostForm(h: Host): Form {
+  const t = hostFormWords;
+  const ratio = { kind: "number", min: 0, optional: true, help: t.ratioHelp } as const;
+  return {
+    action: t.editHost(h.Name),
+    submit: t.save,
+    fields: [
+      { kind: "text", name: "rack", label: t.rack, help: t.rackHelp, optional: true, initial: h.Rack },
+      { ...ratio, name: "cpu", label: t.cpuRatio, max: 1000, ...(h.VCPURatio > 0 && { initial: h.VCPURatio }) },
+      { ...ratio, name: "memory", label: t.memoryRatio, max: 10, step: 0.01, ...(h.MemoryPercent > 0 && { initial: h.MemoryPercent / 100 }) },
+    ],
+    run: async (v) => {
+      if (!v.changed("rack", "cpu", "memory")) return;
+
+      await json(`operator/hosts/${h.ID}`, "PATCH", {
+        ...(v.changed("rack") && { rack: v.text("rack") }),
+        ...(v.changed("cpu") && { vcpu_ratio: v.number("cpu") }),
+        ...(v.changed("memory") && { memory_percent: Math.round(100 * v.number("memory")) }),
+      });
+      await cloud.operator();
     },
   };
 }

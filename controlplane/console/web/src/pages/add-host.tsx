@@ -17,7 +17,7 @@ import { addHost as w } from "../words/add-host.ts";
 export function AddHost(): VNode {
   const [, error, run] = useWork();
   const start = (): void => run(async () => openForm(addHostForm(await joining())));
-  return <><button class="btn push" onClick={start}>{w.action}</button><ErrorMessage of={error} /></>;
+  return <><button class="btn main push" onClick={start}>{w.action}</button><ErrorMessage of={error} /></>;
 }
 
 function addHostForm(before: Joining): Form {

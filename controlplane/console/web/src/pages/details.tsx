@@ -1,13 +1,18 @@
-/** An instance's details. Its name, tags and host are changed in place. */
+/** An instance's details. Its name and tags are changed in place. */
 import type { ComponentChildren, VNode } from "preact";
 import { useState } from "preact/hooks";
-import { ec2, json } from "../data/api.ts";
+import { ec2 } from "../data/api.ts";
 import { cloud, useCloud, type Instance } from "../data/cloud.ts";
+import { hostLink } from "../data/hosts.ts";
 import { stackName, stackPage } from "../data/stack-values.ts";
+import { migrateForm } from "../forms/migrate.tsx";
 import { Link } from "../parts/cells.tsx";
+import { FormButton } from "../parts/form-button.tsx";
 import { confirm } from "../parts/form.ts";
+import { MigrationNotice } from "../parts/migration.tsx";
 import { Part, ErrorMessage, useSubmit, useWork } from "../parts/parts.tsx";
 import { moment, words } from "../words.ts";
+import { migrateWords } from "../words/fleet-actions.ts";
 import { settingWords } from "../words/instance-settings.ts";
 import { AutoStopSetting } from "./auto-stop.tsx";
 import { HardwareSetting, RoleSetting, SizeSetting, UserDataSetting } from "./details-settings.tsx";
@@ -21,11 +26,10 @@ interface Props {
   readonly read: (i: Instance) => string;
   /** Null if it cannot be changed now. */
   readonly write: ((value: string) => Promise<unknown>) | null;
-  readonly choices?: readonly string[];
   readonly children?: ComponentChildren;
 }
 
-function Setting({ i, label, read, write, choices, children }: Props): VNode {
+function Setting({ i, label, read, write, children }: Props): VNode {
   const [edit, setEdit] = useState<{ was: string; typed: string } | null>(null);
   const [busy, error, run] = useWork();
   if (edit === null) {
@@ -51,7 +55,7 @@ function Setting({ i, label, read, write, choices, children }: Props): VNode {
       <dt>{label}</dt>
       <dd>
         <form class="setting" onSubmit={save}>
-          {choices === undefined ? <input {...field} /> : <select {...field}>{choices.map((c) => <option>{c}</option>)}</select>}
+          <input {...field} />
           <button class="btn small" disabled={busy || write === null}>{w.save}</button>
           <button type="button" class="btn plain small" onClick={() => setEdit(null)}>{w.cancel}</button>
         </form>
@@ -66,19 +70,18 @@ const focus = (field: HTMLElement | null): void => field?.focus();
 export function Details({ i }: { i: Instance }): VNode {
   const c = useCloud();
   const [typed, setTyped] = useState("");
-  const [to, setTo] = useState("");
   const tag = (key: string) => (value: string) => ec2(i.region, "CreateTags", { ResourceId: [i.id], "Tag.1.Key": key, "Tag.1.Value": value });
   const untag = (key: string): void => confirm({ action: w.removeTag, text: w.tagGoes(key), run: () => ec2(i.region, "DeleteTags", { ResourceId: [i.id], "Tag.1.Key": key }) });
-  const move = (host: string): Promise<void> => json(`operator/instances/${i.id}/migrate?to=${encodeURIComponent(host)}`, "POST").then(() => setTo(host));
-  const host = (): string => c.hosts.find((h) => h.ID === c.hostOf.get(i.id))?.Name ?? "";
+  const host = c.hostsByID.get(c.hostOf.get(i.id) ?? "");
+  const movable = c.hosts.length > 1 && (i.state === "running" || i.state === "stopped");
   const stack = i.tags["aws:cloudformation:stack-id"];
-  const near = c.hosts.filter((h) => h.Zone === i.zone && h.Up).map((h) => h.Name);
   const [busy, error, add] = useSubmit(() => {
     const [key = "", ...value] = typed.split("=");
     return tag(key)(value.join("=")).then(() => setTyped(""));
   });
   return (
     <Part title={words.instance.facts} more={<a class="push" href={`/launch?like=${i.id}`}>{settingWords.launchLike}</a>}>
+      <MigrationNotice i={i} />
       <dl class="facts details">
         <Setting i={i} label={w.name} read={(x) => x.name} write={tag("Name")} />
         <SizeSetting i={i} />
@@ -87,7 +90,15 @@ export function Details({ i }: { i: Instance }): VNode {
         <DeviceSetting i={i} />
         <RoleSetting i={i} />
         <UserDataSetting i={i} />
-        {host() !== "" && <Setting i={i} label={w.host} read={host} write={i.state === "running" && near.length > 1 ? move : null} choices={near}>{to !== "" && to !== host() && <span role="status">{w.moves(to)}</span>}</Setting>}
+        {host !== undefined && (
+          <>
+            <dt>{w.host}</dt>
+            <dd class="setting">
+              <Link to={hostLink(host.ID)} name={host.Name} />
+              {movable && <FormButton label={migrateWords.action} form={() => migrateForm(i)} />}
+            </dd>
+          </>
+        )}
         <dt>ID</dt><dd class="id">{i.id}</dd><dt>Image</dt><dd class="id">{i.image}</dd><dt>Zone</dt><dd>{i.zone}</dd><dt>VPC</dt><dd class="id">{i.vpc}</dd><dt>Subnet</dt><dd class="id">{i.subnet}</dd>
         {stack !== undefined && <><dt>Stack</dt><dd><Link to={stackPage(stack)} name={stackName(stack)} /></dd></>}
         <dt>Launch time</dt><dd><time title={moment(i.since)}>{moment(i.since)}</time></dd>

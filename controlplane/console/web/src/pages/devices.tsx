@@ -47,15 +47,16 @@ function Line({ d }: { d: Device }): VNode {
   );
 }
 
-/** The operator's inventory. */
-export function Inventory(): VNode {
-  const [devices, failure] = useLoaded(listInventory, [useCloud().refreshed], { keep: true, pause: () => pollMillis, whileHidden: true });
+/** The operator's inventory. Without a host, it has all hosts' devices and is its page's main content. */
+export function Inventory({ host }: { host?: string }): VNode {
+  const [all, failure] = useLoaded(listInventory, [useCloud().refreshed], { keep: true, pause: () => pollMillis, whileHidden: true });
+  const devices = all?.filter((d) => host === undefined || d.host === host);
   const c = w.columns;
   const [headings, sorted] = useSorted("devices", devices ?? [], [
     [c.device, (d) => d.description], [c.host, (d) => d.host_name, "p2"], [c.class, (d) => d.class], [c.state, (d) => d.state], [c.user, userOf, "p3"],
   ]);
   return (
-    <Part title={w.title} more={<span class="push"><FormButton label={w.add.action} form={addDeviceForm} /></span>}>
+    <Part title={w.title} main={host === undefined} more={<span class="push"><FormButton label={w.add.action} form={addDeviceForm} /></span>}>
       <ErrorMessage of={failure} />
       {devices?.length === 0 && <p class="quiet">{w.none}</p>}
       {devices !== undefined && devices.length > 0 && (

@@ -1,14 +1,17 @@
-/** The instances of all accounts. For the operator, who can open only the instances of the operator account. */
+/** The instances of all accounts. The operator can start, stop and migrate them all, but opens only those of the operator account. */
 import type { VNode } from "preact";
 import { useMemo } from "preact/hooks";
 import { cloud, hostName } from "../data/cloud.ts";
 import { accountName, fleetCondition, searchFleet } from "../data/fleet-search.ts";
 import { fleetLink, useFleet } from "../data/fleet.ts";
+import { hostLink } from "../data/hosts.ts";
 import { sortedBy } from "../data/sorting.ts";
 import type { FleetInstance } from "../data/types.gen.ts";
+import { fleetActions } from "../forms/fleet.ts";
 import { csv } from "../parts/cell-values.ts";
 import { Head } from "../parts/head.tsx";
 import { Condition } from "../parts/mark.tsx";
+import { Menu } from "../parts/menu.tsx";
 import { Copy, ErrorMessage } from "../parts/parts.tsx";
 import { setQuery, useRoute } from "../parts/route.ts";
 import { Rows } from "../parts/rows.tsx";
@@ -45,6 +48,8 @@ function Cell({ row, column }: { row: Row; column: keyof typeof w.columns }): VN
     }
     case "account":
       return <a class="link name" href={fleetLink({ account: i.Account })} title={`${row.account}, ${i.Account}`}>{row.account}</a>;
+    case "host":
+      return row.host === "" ? <span /> : <a class="link name" href={hostLink(i.Host)}>{row.host}</a>;
     case "state":
       return <span title={fleetCondition(i).why}><Condition is={fleetCondition(i).shape}>{row.state}</Condition></span>;
     default:
@@ -53,7 +58,10 @@ function Cell({ row, column }: { row: Row; column: keyof typeof w.columns }): VN
 }
 
 const line = (row: Row, n: number): VNode => (
-  <tr key={row.id} aria-rowindex={n}>{columns.map(([key, kind]) => <td key={key} class={kind}><Cell row={row} column={key} /></td>)}</tr>
+  <tr key={row.id} aria-rowindex={n}>
+    {columns.map(([key, kind]) => <td key={key} class={kind}><Cell row={row} column={key} /></td>)}
+    <td class="num"><Menu label={words.actionsOf(row.name)} items={fleetActions(row.of)} /></td>
+  </tr>
 );
 
 export function AllInstances(): VNode {
@@ -82,7 +90,7 @@ export function AllInstances(): VNode {
             </span>
           </div>
         </div>
-        {rows.length === 0 ? <p class="quiet">{list.noMatch}</p> : <Rows rows={rows} head={head} line={line} />}
+        {rows.length === 0 ? <p class="quiet">{list.noMatch}</p> : <Rows rows={rows} head={<>{head}<td /></>} line={line} />}
       </>}
     </>
   );

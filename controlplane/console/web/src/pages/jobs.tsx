@@ -1,4 +1,4 @@
-/** Everything that runs in the background: the account's jobs and image imports, and the operator's jobs. */
+/** Everything that runs in the background: the account's jobs and image imports, and for the operator the jobs of the whole cloud. */
 import type { VNode } from "preact";
 import { cloud } from "../data/cloud.ts";
 import { isCanceled, jobState } from "../data/job-state.ts";
@@ -9,7 +9,7 @@ import { List, type Row } from "../parts/list.tsx";
 import { Status } from "../parts/status.tsx";
 import { jobListWords as w } from "../words/job-list.ts";
 import { Imports } from "./image-imports.tsx";
-import { Maintenance } from "./maintenance.tsx";
+import { operatorColumns, operatorRows } from "./jobs-operator.tsx";
 
 function row(region: string, j: AccountJob): Row {
   const title = w.job(j.Kind, j.Name), running = j.State === "running";
@@ -22,15 +22,28 @@ function row(region: string, j: AccountJob): Row {
       title, <><Status is={jobState(j.State, j.Error)} />{detail && <p class="why reason">{detail}</p>}</>,
       subject, j.StartedBy.replace(/.*[:/]/, ""), <When at={new Date(j.Created)} />,
     ],
-    actions: running && !ofStack ? [{ name: w.cancel, sure: w.cancels(title), run: () => cancelJob(region, j.JobId) }] : [],
+    actions: running && !ofStack && j.Kind !== "migration" ? [{ name: w.cancel, sure: w.cancels(title), run: () => cancelJob(region, j.JobId) }] : [],
   };
+}
+
+const ownColumns = [["Job", "tall reason"], ["State", "tall"], ["Resource", "p2"], ["Started by", "p3"], ["Age", "p2"]] as const;
+
+const ownRows = async (region: string): Promise<Row[]> => (await listJobs(region)).map((j) => row(region, j));
+
+/** During an upgrade, an older leader can list only the operator account's own jobs. */
+async function allRows(): Promise<Row[]> {
+  const all = await operatorRows();
+  if (all !== null) return all;
+
+  const own = await cloud.inAllRegions(ownRows);
+  return own.map((r) => ({ ...r, cells: r.cells.toSpliced(3, 0, "") }));
 }
 
 export const Jobs = (): VNode => (
   <>
-    <List main polled title={w.title} none={w.none} load={async (region) => (await listJobs(region)).map((j) => row(region, j))}
-      columns={[["Job", "tall reason"], ["State", "tall"], ["Resource", "p2"], ["Started by", "p3"], ["Age", "p2"]]} />
+    {cloud.session?.operator === true
+      ? <List main polled global title={w.title} none={w.none} load={allRows} columns={operatorColumns} />
+      : <List main polled title={w.title} none={w.none} load={ownRows} columns={ownColumns} />}
     <Imports />
-    {cloud.session?.operator === true && <Maintenance />}
   </>
 );

@@ -17,7 +17,7 @@ function isSerious(o: Outlook): boolean {
   return costs.some((cost) => cost !== undefined);
 }
 
-function sentences(o: Outlook): string {
+export function sentences(o: Outlook): string {
   const byItself = counts([{ kind: "instance", count: o.by_itself ?? 0 }, { kind: "file system", count: o.file_systems_by_itself ?? 0 }].filter((c) => c.count > 0));
   const all = [
     o.down === true && w.down,

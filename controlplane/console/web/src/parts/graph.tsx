@@ -82,13 +82,13 @@ export function rate(perSecond: number): string {
 }
 
 /** The metrics of an instance or a host. `disk` is the prefix of its disk metrics. A sample counts the bytes of `seconds`. */
-interface Machine { readonly region: string; readonly metric: (name: string) => string[]; readonly disk: string; readonly seconds: number }
+interface Machine { readonly region: string; readonly metric: (name: string) => string[]; readonly disk: string; readonly seconds: number; readonly ioWait?: boolean }
 
 /** The graphs of a machine's CPU, memory, disk and network. `empty` is true if the answer has no points. */
 export function useUsage(m: Machine, period: number): [figures: VNode, error: unknown, empty: boolean] {
   const share = { shown: percent, top: 100, divisor: 1 }, bytes = { shown: (n: number) => rate(n), top: 1000, divisor: m.seconds };
   const graphs = [
-    { ...share, title: w.cpu, lines: [["CPUUtilization", ""]] },
+    { ...share, title: w.cpu, lines: m.ioWait === true ? [["CPUUtilization", w.busy], ["IOWait", w.ioWait]] as const : [["CPUUtilization", ""]] as const },
     { ...share, title: w.memory, lines: [["MemoryUtilization", ""]] },
     { ...bytes, title: w.disk, lines: [[`${m.disk}ReadBytes`, w.read], [`${m.disk}WriteBytes`, w.written]] },
     { ...bytes, title: w.network, lines: [["NetworkIn", w.received], ["NetworkOut", w.sent]] },

@@ -4,6 +4,7 @@ import { awsBackup } from "./aws-backup.ts";
 import { config } from "./config.ts";
 import { experiments } from "./experiments.ts";
 import { fileSystems } from "./file-systems.ts";
+import { hosts, replication } from "./hosts.ts";
 import { imageBuilder } from "./image-builder.ts";
 import { inspector } from "./inspector.ts";
 import { organization } from "./organization.ts";
@@ -19,12 +20,7 @@ export const pages: readonly Page[] = [
     view: "Home",
   }),
 
-  page({
-    title: "Hosts", addresses: ["/hosts"], audience: "operator", group: "Hosts", phone: true, keys: "go",
-    keywords: "add join token doctor cordon drain maintenance raft log servers cpu model rebalancing encryption wireguard devices",
-    finds: ["hosts"], command: "operator/hosts",
-    view: async () => (await import("../pages/hosts.tsx")).Hosts,
-  }),
+  ...hosts,
 
   page({
     title: "Instances", addresses: ["/instances"], group: "Instances", phone: true, keys: "gi",
@@ -44,7 +40,7 @@ export const pages: readonly Page[] = [
   }),
   page({
     title: "All instances", addresses: ["/instances?accounts=all"], audience: "operator", group: "Instances",
-    keywords: "accounts fleet", finds: ["foreignInstances"],
+    keywords: "accounts fleet tenants migrate stop", finds: ["foreignInstances"],
     view: async () => (await import("../pages/fleet.tsx")).AllInstances,
   }),
   page({
@@ -215,10 +211,11 @@ export const pages: readonly Page[] = [
     keywords: "audit log trail cloudtrail", command: "LookupEvents",
     view: async () => (await import("../pages/account.tsx")).EventHistory,
   }),
+  replication,
 
   page({
     title: "Jobs", addresses: ["/jobs"], group: "Jobs", keys: "gj",
-    keywords: "tasks running background progress rollback clone import maintenance upgrade", finds: ["jobs"], command: "ListJobs",
+    keywords: "tasks running background progress rollback clone import maintenance upgrade migrate migration", finds: ["jobs"], command: ["ListJobs", "operator/jobs"],
     view: async () => (await import("../pages/jobs.tsx")).Jobs,
   }),
 

@@ -19,7 +19,7 @@ test("addresses of earlier releases lead to their pages", () => {
     "/scaling/r/web": "Auto Scaling group", "/scaling/load-balancers/r/web": "Load balancer", "/monitoring/jobs": "Dashboard",
     "/commands/r/i-1": "Managed instance", "/commands/r/123": "Command", "/secrets/r": "Secrets", "/secrets/r?name=a": "Secret",
     "/experiments/r?id=E1": "Experiment", "/account/quotas": "Quotas", "/accounts/1": "Account", "/costs/advice": "Advice",
-    "/network/unknown": "Network map", "/no/such/page": "Home",
+    "/hosts?host=h-1": "Host", "/network/unknown": "Network map", "/no/such/page": "Home",
   };
   deepEqual(Object.fromEntries(Object.keys(titles).map((address) => [address, route(address).page.title])), titles);
 });

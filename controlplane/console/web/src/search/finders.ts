@@ -117,7 +117,7 @@ export const finders = {
   ], (e) => ({ id: e.id, name: e.title, to: `/learn/${e.id}` })),
 
   hosts: global("host", ofOperator(() => cloud.hosts), (h) => ({
-    id: h.ID, name: h.Name, to: `/hosts?host=${h.ID}`,
+    id: h.ID, name: h.Name, to: `/hosts/${h.ID}`,
     more: [h.Zone, ...(h.Pools ?? []).map((p) => `pool ${p.Name}`), ...(h.Drives ?? []).map((d) => `drive ${d.Model} ${d.Serial}`)].join(" "),
   })),
   foreignInstances: global("instance of another account", ofOperator(() => cloud.fleet.Instances.filter((i) => i.Account !== cloud.session?.account)), (i) => (

@@ -9,24 +9,12 @@ export const hostWords = {
     `${host} accepts instances again. The drain stopped ${names.slice(0, 5).join(", ")}${names.length > 5 ? ` and ${count(names.length - 5)} more` : ""}.`,
   notStarted: (failed: readonly string[], of: number) => `${count(failed.length)} of ${plural(of, "instance")} did not start. ${failed.slice(0, 5).join(" ")}`,
   instancesOn: (n: number, host: string) => `${plural(n, "instance")} on ${host}`,
-  usage: "Host usage",
-  host: "Host",
+  usage: "Load",
+  unlisted: "Cannot list the hosts or their instances",
+  needsSecond: "CPU models, rebalancing and encryption appear here when the cloud has a second host.",
   down: (host: string) => `${host} is down, so it reports no metrics.`,
-  idle: (host: string) => `${host} has no instances. A host reports metrics only while it runs at least one.`,
-  noMetrics: "No metrics yet. The first ones take about 30 seconds. " +
-    "A host reports none if it is simulated, runs an older version of Mica, or has --guest-metrics=false.",
-};
-
-export const dataWords = {
-  open: "Data",
-  title: (host: string) => `Data on ${host}`,
-  sum: (host: string, lost: number, older: number) =>
-    lost + older === 0 ? `${host} has no data that only it has.` : `Without ${host}, ${plural(lost, "item")} would be lost, and ${count(older)} would return to an earlier copy.`,
-  lost: (kind: string) => `this ${kind} has no other copy.`,
-  returns: (kind: string, age: string) => `the latest other copy of this ${kind} is ${age} old.`,
-  more: (n: number) => `And ${count(n)} more.`,
-  retire: "To move all of it to other hosts, run this on a server:",
-  remove: "If the host will not return, run this on a server:",
+  noMetrics: "No metrics yet. Mica stores them once the cloud has an instance, and the first ones take about 30 seconds. " +
+    "A host reports none with --guest-metrics=false, or if it is simulated without --sim-load.",
 };
 
 export const coreWords = {
@@ -84,7 +72,9 @@ export const replicaWords = {
   late: "The next replica is late.",
   problem: (why: string) => `Reason: ${why}.`,
   automatic: "It fails over automatically.",
-  manual: (host: string) => `If its host fails, run “mica host failover ${host}”.`,
+  manual: "If its host fails, you can fail it over here.",
+  hostDown: (host: string) => `Its host ${host} is down. A failover starts it from this replica.`,
+  all: "Replication",
 };
 
 export const outlookWords = {
