@@ -2,7 +2,7 @@
 import { json } from "../data/api.ts";
 import { cloud } from "../data/cloud.ts";
 import { accountName } from "../data/fleet-search.ts";
-import type { DataItem, HostChange, Server } from "../data/types.gen.ts";
+import type { DataItem, HostChange, Problem, Server } from "../data/types.gen.ts";
 import { DataItems } from "../parts/data-items.tsx";
 import { labelled, type Choice, type Form, type Values } from "../parts/form.ts";
 import { failoverWords as w, lossWords } from "../words/host-pages.ts";
@@ -25,7 +25,7 @@ async function residentsOf(host: string): Promise<Choice[]> {
 }
 
 /** `only` has the IDs of the instances or file systems that are chosen at first. */
-export async function failoverForm(host: string, only: readonly string[] = []): Promise<Form> {
+export async function failoverForm(host: string, only: readonly string[] = [], scope = "replicated"): Promise<Form> {
   if (!cloud.hostsByID.has(host)) await cloud.operator();
   const name = cloud.hostsByID.get(host)?.Name ?? host;
 
@@ -39,7 +39,7 @@ export async function failoverForm(host: string, only: readonly string[] = []): 
     danger: true,
     text: w.text(name),
     fields: [
-      { kind: "select", name: "scope", label: w.scope, choices: labelled(w.scopes), initial: only.length > 0 ? "chosen" : "replicated" },
+      { kind: "select", name: "scope", label: w.scope, choices: labelled(w.scopes), initial: only.length > 0 ? "chosen" : scope },
       { kind: "several", name: "chosen", label: w.chosen, choices: () => residentsOf(host), initial: only, when: (v) => v.text("scope") === "chosen" },
       { kind: "check", name: "off", label: w.off, help: w.offHelp },
     ],
@@ -70,6 +70,10 @@ export async function failoverForm(host: string, only: readonly string[] = []): 
     },
   };
 }
+
+/** Opens with the same scope as the problem's command. */
+export const failoverRemedy = (problem: Problem): Promise<Form> =>
+  failoverForm(problem.subject ?? "", [], problem.remedy.command.endsWith(" --all") ? "all" : "replicated");
 
 /** A host's failover includes its machine's buckets. This form is for a server alone. */
 export const bucketFailoverForm = (s: Server): Form => ({

@@ -4,5 +4,5 @@ import type { Form } from "../parts/form.ts";
 
 export const remedies: Readonly<Record<string, (problem: Problem) => Promise<Form>>> = {
   "start-instance": async (problem) => (await import("../forms/problems.ts")).startForm(problem),
-  failover: async (problem) => (await import("../forms/failover.tsx")).failoverForm(problem.subject ?? ""),
+  failover: async (problem) => (await import("../forms/failover.tsx")).failoverRemedy(problem),
 };
