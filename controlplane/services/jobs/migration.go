@@ -17,8 +17,6 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-const migrationName = "migration"
-
 // Migration is the data of a migration's job. The job belongs to the instance's account, which must not learn about hosts. Only
 // this data names them, and only the operator can read it.
 type Migration struct {
@@ -33,7 +31,7 @@ type Migration struct {
 }
 
 // A failing step loses its changes, so one step records the cause and the next one fails.
-var migrationKind = job.Define(migrationName,
+var migrationJob = job.Define(migrationKind,
 	job.Step[Migration]{Name: "move", Title: "Moving to another host", Do: (*Migration).await},
 	job.Step[Migration]{Name: "finish", Title: "Finishing", Do: (*Migration).finish},
 )
@@ -51,7 +49,7 @@ func FollowMigration(ctx context.Context, env *kit.Env, tx *store.Tx, m Migratio
 	}
 
 	// The job takes no lock and ignores the account's limit, so an account's own jobs cannot keep its guest on a host.
-	plan := &job.Plan{Kind: migrationKind, Subject: i.ID, Name: nameOf(i), Steps: []string{"move", "finish"}, Data: m, Part: true, AsRoot: true}
+	plan := &job.Plan{Kind: migrationJob, Subject: i.ID, Name: nameOf(i), Steps: []string{"move", "finish"}, Data: m, Part: true, AsRoot: true}
 	j, err := engineOf(env).Begin(c, plan, "")
 	if err != nil {
 		return "", err

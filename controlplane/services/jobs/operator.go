@@ -65,18 +65,26 @@ func OfAllAccounts(env *kit.Env, r store.Reader, instance string) []Summary {
 func summaryOf(engine *job.Engine, j *model.Job) Summary {
 	out := Summary{
 		ID: j.ID, Kind: j.Kind, Account: j.Account, Subject: j.Subject, Name: j.Name,
-		State: j.State, Progress: engine.Progress(j), Error: j.Error, Result: j.Result,
+		State: j.State, Progress: engine.Progress(j), Error: errorForOperator(j), Result: j.Result,
 		Cancelable: j.Active() && j.Kind != stackKind,
 		StartedBy:  j.User, Created: j.Created, Ended: j.Ended,
 	}
 
 	var m Migration
-	if j.Kind == migrationName && json.Unmarshal(j.Data, &m) == nil {
+	if j.Kind == migrationKind && json.Unmarshal(j.Data, &m) == nil {
 		out.From, out.To = m.From, m.To
-		out.Error = cmp.Or(strings.TrimPrefix(m.Failure, "Server.MigrationFailed: "), j.Error)
 		out.Cancelable = j.Active() && m.Epoch != 0
 	}
 	return out
+}
+
+// errorForOperator returns a job's error. For a migration, it is the cause, which may name hosts.
+func errorForOperator(j *model.Job) string {
+	var m Migration
+	if j.Kind != migrationKind || json.Unmarshal(j.Data, &m) != nil {
+		return j.Error
+	}
+	return cmp.Or(strings.TrimPrefix(m.Failure, "Server.MigrationFailed: "), j.Error)
 }
 
 // CancelAsOperator cancels a job of any account.

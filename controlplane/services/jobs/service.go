@@ -26,7 +26,7 @@ func With(others ...*job.Kind) func(*kit.Env) kit.Service {
 }
 
 func ownKinds() []*job.Kind {
-	return []*job.Kind{rollbackKind, cloneKind, resizeKind, importKind, migrationKind}
+	return []*job.Kind{rollbackKind, cloneKind, resizeKind, importKind, migrationJob}
 }
 
 func newService(env *kit.Env, others []*job.Kind) kit.Service {
@@ -91,7 +91,7 @@ func (s *service) find(c *action.Call, id string) (*model.Job, error) {
 // findOwn is find for a change, which only the job's user and the account's root may make.
 func (s *service) findOwn(c *action.Call, id string) (*model.Job, error) {
 	j, err := s.find(c, id)
-	if err == nil && j.Kind == migrationName {
+	if err == nil && j.Kind == migrationKind {
 		return nil, apierr.WithStatus(403, "AccessDeniedException", "Only the cloud's operator can change the migration %s.", j.ID)
 	}
 	if err == nil && j.User != c.Identity.ARN() && !c.Identity.IsRoot() {
@@ -120,7 +120,7 @@ func cancel(e *job.Engine, tx *store.Tx, j *model.Job) error {
 	switch j.Kind {
 	case stackKind:
 		return refuse("To stop the stack %s, use aws cloudformation cancel-update-stack or delete-stack.", j.Name)
-	case migrationName:
+	case migrationKind:
 		return cancelMigration(tx, j)
 	}
 	return e.Cancel(tx, j)
