@@ -86,6 +86,11 @@ func (a *API) outlook(r *http.Request) (any, error) {
 	all, only := machines(v), r.URL.Query().Get("machine")
 	if only != "" {
 		all = slices.DeleteFunc(all, func(o Outlook) bool { return !slices.Contains([]string{o.Name, o.Host, o.Server}, only) })
+
+		// The list of all machines leaves out simulated hosts, but each has an outlook.
+		if h, err := lifecycle.FindHost(v, only); err == nil && len(all) == 0 {
+			all = []Outlook{{Name: h.Name, Host: h.ID}}
+		}
 		if len(all) == 0 {
 			return nil, apierr.WithStatus(http.StatusNotFound, "NotFound", "no machine has the name or ID %q; `mica status` lists them", only)
 		}

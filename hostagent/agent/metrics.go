@@ -105,7 +105,7 @@ func (b *measurementQueue) take() (all []*agentpb.Measurement) {
 // measure measures the guests and the host, and sends the results to the servers, until ctx ends. A measurement's
 // timestamp is the start of its period.
 func (a *Agent) measure(ctx context.Context) {
-	if a.cfg.SimLoad && a.cfg.GuestMetrics {
+	if a.cfg.SimLoad {
 		a.simulateMetrics(ctx)
 		return
 	}

@@ -328,7 +328,7 @@ func simulated(base agent.Config, cfg *settings.Config) ([]agent.Config, error) 
 		}
 		c.Resync = 10 * time.Minute // only their agent changes simulated guests
 		c.APIOnly = true
-		c.SimLoad = cfg.SimLoad
+		c.SimLoad = cfg.SimLoad && cfg.GuestMetrics
 		if c.HostID != "" {
 			c.Name = cmp.Or(cfg.HostName, "sim-"+c.HostID[len(c.HostID)-6:])
 			c.Zone, c.Region = base.Zone, base.Region

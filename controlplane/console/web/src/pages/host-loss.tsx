@@ -18,7 +18,7 @@ type Item = NonNullable<Outlook["items"]>[number];
 const fates = ["lost", "turned-off", "waits", "by-command", "by-itself"];
 const listed = 6;
 
-/** Returns null for a host that the outlook leaves out, because it is simulated. */
+/** Returns null for a host without an outlook. An older leader has none for a simulated host. */
 async function outlookOf(host: string): Promise<Outlook | null> {
   try {
     return (await json<Outlook[]>(`operator/outlook?machine=${host}`))[0] ?? null;

@@ -39,7 +39,7 @@ function Figures({ h }: { h: Host }): VNode {
       <Tile title={w.memory} icon={MemoryStick} value={size(h.UsedMemoryMiB)} unit={w.of(size(memory))}
         share={h.UsedMemoryMiB / Math.max(memory, 1)} note={inUse !== null && w.inUse(percent(inUse))} />
       <Tile title={w.disk} icon={HardDrive} value={disk.size > 0 ? size(disk.used) : "–"} unit={disk.size > 0 ? w.of(size(disk.size)) : ""}
-        share={disk.size > 0 ? disk.used / disk.size : undefined} note={traffic !== undefined && w.traffic(rate(traffic))} />
+        share={disk.size > 0 ? disk.used / disk.size : undefined} note={traffic === undefined ? w.unmeasured : w.traffic(rate(traffic))} />
       <Tile title={w.instances} icon={Boxes} value={count(h.Guests)} note={w.vcpus(h.UsedVCPUs)} />
     </div>
   );

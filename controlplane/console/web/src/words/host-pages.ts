@@ -54,7 +54,7 @@ export const hostPageWords = {
 
 export const lossWords = {
   title: (down: boolean): string => (down ? "What depends on this host" : "If this host dies now"),
-  noData: "No data depends on this host.",
+  noData: "The server has no outlook for this host.",
   fates: {
     "lost": "Lost",
     "by-itself": "Returns automatically",
