@@ -68,6 +68,8 @@ func TestGroupsHaveTheSameVerbs(t *testing.T) {
 		"host cpu-model delete": "the model auto restores the default",
 		"mail show":             "the mail server is a setting of each server",
 		"price delete":          "the price default restores the default",
+		"problem delete":        "a problem ends with its cause",
+		"problem notify show":   "the list has all of a target's settings",
 		"sso group show":        "the list has all of a group's settings",
 		"quota delete":          "every account has every quota",
 	}
@@ -161,6 +163,7 @@ func TestNamesWorkWhereIDsDo(t *testing.T) {
 		"lan add --vlan": "a VLAN's ID is its number", "lan set --vlan": "a VLAN's ID is its number",
 		"sso set --client-id": "the provider chooses it", "image alias --id": "the image is at AWS",
 		"self-test --job": "a job has no name",
+		"problem mute":    "a problem has no name", "problem show": "a problem has no name", "problem unmute": "a problem has no name",
 	}.check(t, "accept a name too", found)
 }
 
@@ -189,7 +192,8 @@ func TestConfirmations(t *testing.T) {
 	exceptions{
 		"budget delete": old, "cluster address delete": old, "cluster delete": old, "host device delete": old, "image alias delete": old,
 		"lan delete": old, "offering delete": old, "storage delete": old, "token delete": old,
-		"sso group delete": "it deletes no data, and `mica sso group add` undoes it",
+		"problem notify delete": "it deletes no data, and `mica problem notify add` undoes it",
+		"sso group delete":      "it deletes no data, and `mica sso group add` undoes it",
 	}.check(t, "ask with cli.WithYes and cli.AskToProceed", silent)
 	exceptions{
 		"cluster begin-anew": "an answer is too easy to give for losing a cloud, so only --yes confirms",

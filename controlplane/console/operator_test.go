@@ -53,6 +53,9 @@ func TestEveryRouteAdmitsOnlyWhomItNames(t *testing.T) {
 		"operator with the wrong secret": {AccessKey: "ASIA", Secret: "s", Token: "t"},
 	}
 	for _, route := range operator.Routes {
+		if route.Pattern == "GET problems" { // see TestUsersSeeOnlyTheirOwnProblems
+			continue
+		}
 		for who, key := range everyone {
 			status := http.StatusForbidden
 			if route.SocketOnly == "" && (who == "operator" || (who == "assistant" && route.Teachers)) {

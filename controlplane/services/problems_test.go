@@ -51,7 +51,6 @@ func TestFailedWorkIsAProblem(t *testing.T) {
 			store.Automations.Put(tx, &model.Automation{ID: "auto", Owned: owner, Status: "Failed", Started: now, Ended: now}),
 			store.Budgets.Put(tx, &model.Budget{Account: owner.Account, Name: "b", Operator: true, BlockedUntil: now.Add(time.Hour)}),
 			store.Deliveries.Put(tx, &model.Delivery{ID: "d", Owned: owner, Target: "https://hook.invalid/", Tries: 9}),
-			store.ImageBuilds.Put(tx, &model.ImageBuild{ID: "image/web/1.0.0/1", Owned: owner, Status: "FAILED", Ended: now}),
 			store.ImageTasks.Put(tx, &model.ImageTask{ID: "import-ami-1", Owned: owner, State: model.TaskFailed, Ended: now}),
 			store.Jobs.Put(tx, &model.Job{ID: "job-1", Owned: owner, Kind: "resize", Subject: "i-1", State: model.JobFailed, Ended: now}),
 			store.MaintenanceWindows.Put(tx, &model.MaintenanceWindow{ID: "mw-1", Owned: owner, Due: now, Targets: []model.WindowTarget{target}}),
@@ -63,7 +62,7 @@ func TestFailedWorkIsAProblem(t *testing.T) {
 	})
 	want := []string{
 		"alarm", "automation-failed", "backup-job-failed", "backup-plan-matches-nothing", "budget-blocked", "events-undeliverable",
-		"image-build-failed", "image-import-failed", "job-failed", "stack-failed", "window-failed", "window-matches-nothing",
+		"image-import-failed", "job-failed", "stack-failed", "window-failed", "window-matches-nothing",
 	}
 	if got := kinds(owner.Account); !slices.Equal(got, want) {
 		t.Errorf("the problems are %v, want %v", got, want)

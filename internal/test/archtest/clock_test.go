@@ -47,6 +47,7 @@ var machineClock = map[string]string{
 	"console/recipes.go":                    stopwatch,
 	"monitor/eventbus/bus.go":               stopwatch,
 	"monitor/eventbus/match.go":             stopwatch,
+	"monitor/problem/board.go":              stopwatch,
 	"services/cloudformation/pass.go":       stopwatch,
 	"services/cloudformation/template":      stopwatch,
 	"services/config/loop.go":               stopwatch,

@@ -3,6 +3,7 @@ package host
 import (
 	"fmt"
 	"net/url"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -13,8 +14,8 @@ import (
 )
 
 func problemCommand() *cobra.Command {
-	c := &cobra.Command{Use: "problem", Aliases: []string{"problems"}, Short: "List what needs attention, and have it sent by mail or webhook"}
-	return cli.Group(c, problemListCommand(), problemMuteCommand(), problemUnmuteCommand(), problemNotifyCommand())
+	c := &cobra.Command{Use: "problem", Aliases: []string{"problems"}, Short: "See what needs attention, and have it sent by mail or webhook"}
+	return cli.Group(c, problemListCommand(), problemShowCommand(), problemMuteCommand(), problemUnmuteCommand(), problemNotifyCommand())
 }
 
 // readProblems returns the whole cloud's problems to the operator, and an account's own problems to its users.
@@ -77,16 +78,41 @@ func checkProblems(cmd *cobra.Command) error {
 
 func problemListCommand() *cobra.Command {
 	c := cli.WithJSON(&cobra.Command{
-		Use: "list [RESOURCE-ID]", Aliases: []string{"ls"}, Short: "List the problems, each with its cause and its remedy", Args: cobra.MaximumNArgs(1),
+		Use: "list", Short: "List the problems, each with its cause and its remedy", Args: cobra.NoArgs,
 		Example: "  mica problem list\n" +
-			"  mica problem list i-0123456789abcdef0",
-		RunE: func(cmd *cobra.Command, args []string) error {
-			list, err := readProblems(cmd, url.Values{"subject": args, "account": {cli.String(cmd, "account")}})
+			"  mica problem list --account 123456789012",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			list, err := readProblems(cmd, url.Values{"account": {cli.String(cmd, "account")}})
 			return cli.Result(cmd, list, err, func() { printProblems(cmd, list, true) })
 		},
 	})
 	c.Flags().String("account", "", "list only the problems of the account with this ID")
 	return c
+}
+
+func problemShowCommand() *cobra.Command {
+	return cli.WithJSON(&cobra.Command{
+		Use: "show ID", Short: "Show the problems of an instance, a host or another resource", Args: cobra.ExactArgs(1),
+		Example: "  mica problem show i-0123456789abcdef0",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			// A problem's own ID ends with its resource, unless it is a summary.
+			wanted, subject := args[0], args[0]
+			parts := strings.SplitN(wanted, "/", 4)
+			isProblemID := len(parts) == 4 && !strings.HasPrefix(wanted, "arn:")
+			if isProblemID {
+				subject = parts[3]
+			}
+
+			list, err := readProblems(cmd, url.Values{"subject": {subject}})
+			if isProblemID {
+				list = problem.ListOf(slices.DeleteFunc(list.Problems, func(p problem.Problem) bool { return p.ID != wanted }), 0)
+			}
+			if err == nil && len(list.Problems) == 0 {
+				err = fmt.Errorf("no problem is about %q; `mica problem list` shows the problems and their IDs", wanted)
+			}
+			return cli.Result(cmd, list, err, func() { printProblems(cmd, list, true) })
+		},
+	})
 }
 
 func problemMuteCommand() *cobra.Command {
@@ -116,7 +142,7 @@ func problemUnmuteCommand() *cobra.Command {
 
 func problemNotifyCommand() *cobra.Command {
 	list := cli.WithJSON(&cobra.Command{
-		Use: "list", Aliases: []string{"ls"}, Short: "List where problems are sent", Args: cobra.NoArgs,
+		Use: "list", Short: "List where problems are sent", Args: cobra.NoArgs,
 		Example: "  mica problem notify list",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			row := func(t operator.ProblemTarget) cli.Row { return cli.Row{t.Target, t.Severity} }
@@ -131,7 +157,6 @@ func problemNotifyCommand() *cobra.Command {
 
 	test := targetCommand("test", "Send a test message to a target", operator.PathTestProblemTarget, "The test message was delivered.")
 	remove := targetCommand("delete", "Stop sending problems to a target", operator.PathRemoveProblemTarget, "Problems are no longer sent there.")
-	remove.Aliases = []string{"rm", "remove"}
 
 	return cli.Group(&cobra.Command{Use: "notify", Short: "Send problems by mail or webhook"}, list, add, test, remove)
 }

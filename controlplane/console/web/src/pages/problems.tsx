@@ -86,8 +86,8 @@ export function Problems(): VNode {
           </ul>
         )}
         {total > all.length && <p class="quiet">{w.cut(all.length)}</p>}
-        {operator && <Targets />}
       </div>
+      {operator && <Targets />}
     </>
   );
 }

@@ -28,7 +28,7 @@ export function ProblemItem({ problem, children }: { problem: Problem; children?
   const severity = problem.severity === "critical" || problem.severity === "warning" ? problem.severity : "notice";
   const foreign = problem.account !== undefined && problem.account !== cloud.session?.account;
   return (
-    <li class={`problem ${severity}`}>
+    <li class={severity === "notice" ? "problem" : `problem ${severity}`}>
       <Icon of={icons[severity]} />
       <div>
         <p>

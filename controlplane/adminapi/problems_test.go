@@ -1,0 +1,118 @@
+package adminapi
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"testing"
+
+	"github.com/micacloud/mica/controlplane/monitor/problem"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
+)
+
+// wantProblems compares the kind and the command of each problem that a source finds.
+func (c twoHosts) wantProblems(source problem.Source, want ...string) {
+	c.Helper()
+	var got []string
+	for _, p := range problem.Collect(c.DB.Stale(), problem.Scope{}, []problem.Source{source}) {
+		got = append(got, p.Kind+": "+p.Remedy.Command)
+	}
+	if got = slices.Compact(got); !slices.Equal(got, want) {
+		c.Errorf("the problems are %q, want %q", got, want)
+	}
+}
+
+// changeSnapshot changes the snapshot that launch has created for an instance.
+func (c twoHosts) changeSnapshot(instance string, change func(*model.Snapshot)) {
+	c.update(func(tx *store.Tx) error {
+		s := *store.Snapshots.Get(tx, "snap-"+instance)
+		change(&s)
+		return store.Snapshots.Put(tx, &s)
+	})
+}
+
+func TestDownHostOffersTheFailoverThatHelps(t *testing.T) {
+	c := newTwoHosts(t, "")
+	c.launch("i-1", "web", "h1", "", 512)
+	c.wantProblems(c.downHostProblems)
+
+	c.powerOff("h1")
+	c.wantProblems(c.downHostProblems, "host-down: mica host failover h1")
+	if p := c.downHostProblems(c.DB.Stale(), problem.Scope{})[0]; p.Remedy.Form != "failover" || p.Subject != "h1" || p.Severity != problem.Critical {
+		t.Errorf("the problem is %+v", p)
+	}
+
+	c.update(func(tx *store.Tx) error {
+		i := *store.Instances.Get(tx, "i-1")
+		i.Tags = nil
+		return store.Instances.Put(tx, &i)
+	})
+	c.changeSnapshot("i-1", func(s *model.Snapshot) { s.Replica = "" })
+	c.wantProblems(c.downHostProblems, "host-down: mica host failover h1 --all")
+
+	c.changeSnapshot("i-1", func(s *model.Snapshot) { s.Repository = "repo-h1" })
+	c.wantProblems(c.downHostProblems, "host-down: mica status h1")
+}
+
+func TestSnapshotOnTheSameHostIsNoCopy(t *testing.T) {
+	c := newTwoHosts(t, "")
+	c.launch("i-1", "web", "h1", "", 512)
+	c.wantProblems(c.unprotectedData)
+
+	c.changeSnapshot("i-1", func(s *model.Snapshot) { s.Replica, s.Repository = "", "repo-h1" })
+	c.wantProblems(c.unprotectedData, "instance-without-copy: mica show i-1")
+}
+
+func TestProblemsOfAHost(t *testing.T) {
+	c := newTwoHosts(t, "")
+	c.wantProblems(hostProblems)
+	c.wantProblems(cephProblems)
+
+	c.update(func(tx *store.Tx) error {
+		h := *store.Hosts.Get(tx, "h1")
+		h.DiskMiB, h.FreeMiB, h.MemoryPressure = 1000, 10, "it swaps"
+		h.Pools = []model.StoragePool{{Name: "fast", Problem: "it is not mounted"}}
+		h.Drives = []model.Drive{{Device: "sda", Health: model.DriveFailing}}
+		return store.Hosts.Put(tx, &h)
+	})
+	c.wantProblems(hostProblems,
+		"drive-failing: mica host show h1", "pool-unavailable: mica storage list",
+		"host-memory-pressure: mica host show h1", "pool-full: mica storage list",
+	)
+
+	c.powerOff("h1")
+	c.wantProblems(hostProblems)
+}
+
+// BenchmarkProblems has 10,000 instances without a copy on 200 hosts.
+func BenchmarkProblems(b *testing.B) {
+	a := &API{DB: store.NewMemory(), KeepsQuorum: func(string) bool { return true }}
+	for h := range 200 {
+		host := fmt.Sprint("h", h)
+		require.NoError(b, a.DB.Update(b.Context(), store.Meta{Action: "test"}, func(tx *store.Tx) error {
+			err := store.Hosts.Put(tx, &model.Host{ID: host, Name: host, Up: true, Repository: "repo-" + host})
+			for n := range 50 {
+				id := fmt.Sprint("i-", h, "-", n)
+				i := &model.Instance{ID: id, Owned: model.Owned{Account: fmt.Sprint(n), Region: "r"}, RootVolume: "vol-" + id}
+				volume := &model.Volume{ID: i.RootVolume, Owned: i.Owned, Host: host, Instance: id, State: model.VolumeInUse, Made: true}
+				err = errors.Join(err, store.Instances.Put(tx, i), store.Volumes.Put(tx, volume))
+			}
+			return err
+		}))
+	}
+
+	board := problem.NewBoard(problem.Cloud{}, nil, a.unprotectedData, a.downHostProblems, hostProblems, replicaProblems)
+	for _, freshness := range []problem.Freshness{problem.Current, problem.Quick} {
+		b.Run(map[problem.Freshness]string{problem.Current: "refresh", problem.Quick: "poll"}[freshness], func(b *testing.B) {
+			for b.Loop() {
+				found, err := board.Read(b.Context(), a.DB.Stale(), freshness)
+				require.NoError(b, err)
+				if all := found.ForOperator("", ""); len(all) != 1 || all[0].Count != 10_000 {
+					b.Fatalf("the list has %d problems", len(all))
+				}
+			}
+		})
+	}
+}
