@@ -51,13 +51,13 @@ var (
 		Many: "replicas are late", List: "/instances",
 		Remedy:      problem.Remedy{Label: "Show instance", Command: "mica show {id}"},
 		TenantCause: "A failure of its host would lose more writes than planned. The operator can see why.",
-		Operator:    problem.Remedy{Label: "Show instance", Command: "mica replication status"},
+		Operator:    problem.Remedy{Label: "Show replication", Command: "mica replication status"}, OperatorPage: "/replication",
 	})
 	fileSystemReplicaLate = problem.Define(problem.Kind{
 		Name: "file-system-replica-late", Severity: problem.Warning,
-		Title: "The replica of file system {name} is late", Page: "/hosts",
+		Title: "The replica of file system {name} is late", Page: "/replication",
 		Many:   "replicas of file systems are late",
-		Remedy: problem.Remedy{Label: "Show hosts", Command: "mica replication status"},
+		Remedy: problem.Remedy{Label: "Show replication", Command: "mica replication status"},
 	})
 )
 

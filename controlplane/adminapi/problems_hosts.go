@@ -19,59 +19,59 @@ import (
 var (
 	hostDown = problem.Define(problem.Kind{
 		Name: "host-down", Severity: problem.Critical,
-		Title: "Host {name} is down", Page: "/hosts",
-		Many:     "hosts are down",
+		Title: "Host {name} is down", Page: "/hosts/{id}",
+		Many: "hosts are down", List: "/hosts",
 		Remedy:   problem.Remedy{Label: "Show host", Command: "mica status {name}"},
 		Separate: separateHosts,
 	})
 	hostCanFailOver = problem.Define(problem.Kind{
 		Name: "host-down", Severity: problem.Critical,
-		Title: "Host {name} is down", Page: "/hosts",
-		Many:     "hosts are down",
+		Title: "Host {name} is down", Page: "/hosts/{id}",
+		Many: "hosts are down", List: "/hosts",
 		Remedy:   problem.Remedy{Label: "Fail over", Command: "mica host failover {name}", Form: "failover"},
 		Separate: separateHosts,
 	})
 	hostCanRestoreAll = problem.Define(problem.Kind{
 		Name: "host-down", Severity: problem.Critical,
-		Title: "Host {name} is down", Page: "/hosts",
-		Many:     "hosts are down",
+		Title: "Host {name} is down", Page: "/hosts/{id}",
+		Many: "hosts are down", List: "/hosts",
 		Remedy:   problem.Remedy{Label: "Fail over", Command: "mica host failover {name} --all", Form: "failover"},
 		Separate: separateHosts,
 	})
 	hostUnready = problem.Define(problem.Kind{
 		Name: "host-not-ready", Severity: problem.Warning,
-		Title: "Host {name} cannot start instances", Page: "/hosts",
-		Many:   "hosts cannot start instances",
+		Title: "Host {name} cannot start instances", Page: "/hosts/{id}",
+		Many: "hosts cannot start instances", List: "/hosts",
 		Remedy: problem.Remedy{Label: "Show host", Command: "mica host show {name}"},
 	})
 	hostUnapproved = problem.Define(problem.Kind{
 		Name: "host-awaits-approval", Severity: problem.Warning,
-		Title: "A change of host {name} awaits your approval", Page: "/hosts",
-		Many:   "hosts await your approval",
+		Title: "A change of host {name} awaits your approval", Page: "/hosts/{id}",
+		Many: "hosts await your approval", List: "/hosts",
 		Remedy: problem.Remedy{Label: "Show host", Command: "mica host approve {name}"},
 	})
 	hostShortOfMemory = problem.Define(problem.Kind{
 		Name: "host-memory-pressure", Severity: problem.Warning,
-		Title: "Host {name} is short of memory", Page: "/hosts",
-		Many:   "hosts are short of memory",
+		Title: "Host {name} is short of memory", Page: "/hosts/{id}",
+		Many: "hosts are short of memory", List: "/hosts",
 		Remedy: problem.Remedy{Label: "Show host", Command: "mica host show {name}"},
 	})
 	poolFull = problem.Define(problem.Kind{
 		Name: "pool-full", Severity: problem.Warning,
-		Title: "The storage of host {name} is nearly full", Page: "/hosts",
-		Many:   "hosts have nearly full storage",
+		Title: "The storage of host {name} is nearly full", Page: "/hosts/{id}/storage",
+		Many: "hosts have nearly full storage", List: "/hosts",
 		Remedy: problem.Remedy{Label: "Show storage", Command: "mica storage list"},
 	})
 	poolMissing = problem.Define(problem.Kind{
 		Name: "pool-unavailable", Severity: problem.Critical,
-		Title: "A pool of host {name} is unavailable", Page: "/hosts",
-		Many:   "hosts have unavailable pools",
+		Title: "A pool of host {name} is unavailable", Page: "/hosts/{id}/storage",
+		Many: "hosts have unavailable pools", List: "/hosts",
 		Remedy: problem.Remedy{Label: "Show storage", Command: "mica storage list"},
 	})
 	driveFailing = problem.Define(problem.Kind{
 		Name: "drive-failing", Severity: problem.Warning,
-		Title: "Host {name} has an unhealthy drive", Page: "/hosts",
-		Many:   "hosts have unhealthy drives",
+		Title: "Host {name} has an unhealthy drive", Page: "/hosts/{id}/storage",
+		Many: "hosts have unhealthy drives", List: "/hosts",
 		Remedy: problem.Remedy{Label: "Show host", Command: "mica host show {name}"},
 	})
 	strayGuest = problem.Define(problem.Kind{
@@ -232,11 +232,10 @@ func cephProblems(v store.View, _ problem.Scope) []problem.Problem {
 	return []problem.Problem{p}
 }
 
-// operatorJobProblems leaves out migrations, which the service jobs reports for the instance.
 func (a *API) operatorJobProblems(v store.View, _ problem.Scope) []problem.Problem {
 	latest := problem.Latest{}
 	for j := range store.JobsByAccount.All(v, a.Access.Account) {
-		if !j.OfOperator() || j.Active() || j.Kind == "migration" {
+		if !j.OfOperator() || j.Active() {
 			continue
 		}
 

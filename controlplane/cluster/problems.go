@@ -11,19 +11,19 @@ import (
 var (
 	serverDown = problem.Define(problem.Kind{
 		Name: "server-down", Severity: problem.Warning,
-		Title: "Server {name} is down", Page: "/hosts",
+		Title: "Server {name} is down", Page: "/cluster",
 		Many:   "servers are down",
 		Remedy: problem.Remedy{Label: "Show servers", Command: "mica cluster status"},
 	})
 	quorumAtRisk = problem.Define(problem.Kind{
 		Name: "quorum-at-risk", Severity: problem.Critical,
-		Title: "The next failure of a server stops the API", Page: "/hosts",
+		Title: "The next failure of a server stops the API", Page: "/cluster",
 		Many:   "quorums are at risk",
 		Remedy: problem.Remedy{Label: "Show servers", Command: "mica cluster status"},
 	})
 	upgradeUnfinished = problem.Define(problem.Kind{
 		Name: "upgrade-unfinished", Severity: problem.Notice,
-		Title: "An upgrade is not finished", Page: "/hosts",
+		Title: "An upgrade is not finished", Page: "/cluster",
 		Many:   "upgrades are not finished",
 		Remedy: problem.Remedy{Label: "Show servers", Command: "mica cluster status"},
 	})

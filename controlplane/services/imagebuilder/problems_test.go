@@ -2,7 +2,7 @@ package imagebuilder
 
 import (
 	"fmt"
-	"testing"
+	gotest "testing" // this package has a constant named testing
 
 	"github.com/micacloud/mica/controlplane/monitor/problem"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -10,7 +10,7 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-func TestLaterBuildEndsTheProblem(t *testing.T) {
+func TestLaterBuildEndsTheProblem(t *gotest.T) {
 	db := store.NewMemory()
 	for n, status := range []string{failed, available} {
 		require.NoError(t, db.Update(t.Context(), store.Meta{Action: "test"}, func(tx *store.Tx) error {

@@ -34,7 +34,7 @@ const migrationKind = "migration"
 func problems(v store.View, scope problem.Scope) []problem.Problem {
 	latest := problem.Latest{}
 	for j := range store.JobsByAccount.Prefix(v, scope.Account) {
-		if j.Active() || j.Kind == stackKind || (j.OfOperator() && j.Kind != migrationKind) {
+		if j.Active() || j.Kind == stackKind || j.OfOperator() {
 			continue
 		}
 
@@ -47,7 +47,7 @@ func problems(v store.View, scope problem.Scope) []problem.Problem {
 			name := j.Kind + " of " + cmp.Or(ptr.Val(i).Tags["Name"], j.Subject, j.Name)
 			latest.Failed(work, j.Ended, jobFailed.Of(j.Owned, j.ID, name, j.Error))
 		case i != nil && i.Effective() != model.WantTerminated:
-			latest.Failed(work, j.Ended, migrationFailed.Of(i.Owned, i.ID, i.Tags["Name"], j.Error))
+			latest.Failed(work, j.Ended, migrationFailed.Of(i.Owned, i.ID, i.Tags["Name"], errorForOperator(j)))
 		}
 	}
 	return latest.Problems(v)
