@@ -8,9 +8,11 @@ import "./frame.css";
 import "./layout.css";
 import "./pages.css";
 import "./styles/hosts.css";
+import "./styles/home.css";
 import { json, onSessionEnd } from "./data/api.ts";
 import { cloud, useCloud } from "./data/cloud.ts";
 import { comeBack } from "./data/issuer.ts";
+import { afterOverview } from "./data/overview.ts";
 import "./data/theme.ts";
 import type { Session } from "./data/types.gen.ts";
 import { endVisit } from "./data/visit.ts";
@@ -28,8 +30,9 @@ function Console(): VNode | null {
   const [error, setError] = useState<unknown>(null); // from a sign-in link or an issuer's response
   const begin = (s: Session): void => {
     setEnded(false);
+    const ready = s.operator && location.pathname === "/" ? afterOverview() : undefined;
     // The most used pages are prefetched after the first view, so that they open immediately.
-    void cloud.begin(s).then(() => Promise.all([import("./pages/instance.tsx"), import("./pages/launch.tsx"), import("./pages/volume-list.tsx")])).catch(() => {});
+    void cloud.begin(s, ready).then(() => Promise.all([import("./pages/instance.tsx"), import("./pages/launch.tsx"), import("./pages/volume-list.tsx")])).catch(() => {});
   };
   useEffect(() => {
     onSessionEnd(() => (cloud.session?.visit === undefined ? setEnded(cloud.session !== null) : endVisit(cloud.session.visit)));

@@ -124,10 +124,12 @@ export class Cloud {
     announce();
   }
 
-  async begin(session: Session): Promise<void> {
+  /** Lists the instances when `ready` has ended. */
+  async begin(session: Session, ready?: Promise<void>): Promise<void> {
     this.session = session;
     this.follow();
     announce();
+    await ready;
     await this.all();
   }
 
