@@ -188,6 +188,7 @@ func (a *API) Register(handle func(pattern string, h http.HandlerFunc)) {
 	handle("DELETE "+PathImageAliases, answer(a.removeImageAliases))
 	handle("GET "+PathCourse, answerOrCSV(a.courseProgress))
 	handle("GET /v1/advice", answer(a.listAdvice))
+	handle("GET "+PathOverview, answer(a.overview))
 	handle("GET /v1/fleet", answer(a.fleet))
 	handle("GET /v1/instances", answer(a.instances))
 	handle("GET /v1/instances/{id}", answer(a.explain))

@@ -95,6 +95,11 @@ func (a *API) machinesWithData(v store.View) []Outlook {
 	return all
 }
 
+// needsCopy reports whether an instance's disks are meant to last. An Auto Scaling group replaces its instances.
+func needsCopy(i *model.Instance) bool {
+	return i.Effective() != model.WantTerminated && i.Tags["aws:autoscaling:groupName"] == ""
+}
+
 // unprotected returns the problem of an item. An attached volume counts as its instance.
 func unprotected(v store.View, item copies.Item) (p problem.Problem, ok bool) {
 	const cause = "The failure of one machine would destroy the data. A snapshot on the same host is lost too. " +
@@ -102,9 +107,8 @@ func unprotected(v store.View, item copies.Item) (p problem.Problem, ok bool) {
 
 	switch {
 	case item.Kind == copies.Instance || (item.Kind == copies.Volume && item.Instance != ""):
-		// A group replaces its instances, so their disks are not meant to last.
 		i := store.Instances.Get(v, cmp.Or(item.Instance, item.ID))
-		if i != nil && i.Effective() != model.WantTerminated && i.Tags["aws:autoscaling:groupName"] == "" {
+		if i != nil && needsCopy(i) {
 			return instanceUnprotected.Of(i.Owned, i.ID, i.Tags["Name"], cause), true
 		}
 	case item.Kind == copies.Volume:

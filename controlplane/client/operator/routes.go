@@ -101,7 +101,7 @@ var Routes = slices.Concat(reads(
 	"hosts/*/failover-chosen", "buckets/kept", "hosts/*/guests", "instances/*/migrate", "account-jobs",
 	"hosts/*/removal", "hosts/*/restore", "hosts/*/retire", "image-aliases", "images", "instances", "instances/*", "instances/*/boots",
 	"instances/*/host-keys", "instances/*/outside-ipv6", "jobs", "joining", "lans", "log/recent", "maintenance/plan", "members",
-	"members/*/removal", "name-checks", "offerings", "outlook", "path", "peer-copies", "pools", "prices", "quotas", "quotas/requests",
+	"members/*/removal", "name-checks", "offerings", "outlook", "overview", "path", "peer-copies", "pools", "prices", "quotas", "quotas/requests",
 	"rebalancing", "rebalancing/plan", "replication", "seal-keys", "self-tests/*", "sso", "sso/tests/*", "status", "strays", "tokens", "upgrade",
 	"volumes/*/move", "cloud-settings", "cloud-settings/*", "replication/*", "clock",
 ), []Route{

@@ -47,6 +47,8 @@ type roots struct {
 	Outlook             adminapi.Outlook
 	Replication         adminapi.ReplicationView
 	ReplicaStatus       replication.Status
+	Overview            adminapi.Overview
+	HostSummary         adminapi.HostSummary
 	Started             adminapi.Started
 	Departure           lifecycle.Departure
 	HostPlan            maintenance.HostPlan

@@ -257,6 +257,16 @@ func (s Snapshot) Has(id string) bool {
 	return slices.ContainsFunc(s.results, func(r *result) bool { return r.present[id] })
 }
 
+// HasFor reports whether a resource has a problem of a kind.
+func (s Snapshot) HasFor(kind *Kind, subject string) bool {
+	for _, r := range s.results {
+		if slices.ContainsFunc(r.bySubject[subject], func(p Problem) bool { return p.Kind == kind.Name }) {
+			return true
+		}
+	}
+	return false
+}
+
 // SummaryOf returns the ID of the summary that would include a problem in the operator's list.
 func (b *Board) SummaryOf(id string) string {
 	parts := append(strings.SplitN(id, "/", 4), "", "")

@@ -31,7 +31,7 @@ func firstRows(ctx context.Context, _ bool) (ours, baseline float64, err error) 
 			if _, err := newLauncher(ctx, c, n); err != nil {
 				return err
 			}
-			return c.withConsole(ctx, func(browser context.Context) error {
+			return c.withConsole(ctx, watchRows, func(browser context.Context) error {
 				load := func() (time.Duration, error) { return c.loadList(browser, n) }
 				if _, err := load(); err != nil { // this fills the browser's cache, whose misses would hide a difference
 					return err
@@ -50,8 +50,8 @@ func firstRows(ctx context.Context, _ bool) (ours, baseline float64, err error) 
 	return ours, baseline, err
 }
 
-// withConsole runs fn with a browser in which the operator has signed in.
-func (c *cloud) withConsole(ctx context.Context, fn func(browser context.Context) error) error {
+// withConsole runs fn with a browser in which the operator has signed in. The script watch runs before each page's own.
+func (c *cloud) withConsole(ctx context.Context, watch string, fn func(browser context.Context) error) error {
 	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath("chromium"), chromedp.WindowSize(1440, 900),
 		chromedp.Flag("disable-quic", true), chromedp.Flag("disable-component-update", true))
 	if os.Geteuid() == 0 { // Chromium does not start as root otherwise
@@ -68,7 +68,7 @@ func (c *cloud) withConsole(ctx context.Context, fn func(browser context.Context
 		chromedp.Navigate("http://"+c.address),
 		chromedp.Evaluate(signIn, nil, func(p *runtime.EvaluateParams) *runtime.EvaluateParams { return p.WithAwaitPromise(true) }),
 		chromedp.ActionFunc(func(ctx context.Context) error {
-			_, err := page.AddScriptToEvaluateOnNewDocument(watchRows).Do(ctx)
+			_, err := page.AddScriptToEvaluateOnNewDocument(watch).Do(ctx)
 			return err
 		}))
 	if err != nil {

@@ -38,6 +38,8 @@ var benches = []bench{
 	{"answers with 1,000 of 2,000 instances a second to boto3, simulated hosts / moto", 10, "higher", true, botoMoto},
 	{"mica ls of 100 instances / aws ec2 describe-instances (s)", 0.2, "lower", true, listInstances},
 	{"console: the first rows of 10,000 instances / of 50 (s)", 2, "lower", true, firstRows},
+	{"console: the first page with 10,000 instances on 200 hosts / with 50 on 4 (s)", 2, "lower", true, firstPage},
+	{"console: the compressed scripts of the first page / those of " + plainConsole + " (B)", 1.5, "lower", true, firstPageScripts},
 	{"a month's cost report, first, 1,000 accounts / 100 accounts (s)", 12, "lower", false, firstReportScale},
 	{"a month's cost report, repeated, 1,000 accounts / 100 accounts (s)", 0, "lower", false, reportScale},
 	{"a month's cost report, repeated, each of 30,000 rows (s)", 25e-6, "lower", false, value(reportRow)},
