@@ -586,6 +586,54 @@ export interface ReplicaStatus {
   readonly "requested"?: boolean;
 }
 
+export interface Overview {
+  readonly "hosts": ReadonlyArray<HostSummary> | null;
+  readonly "host_count": number;
+  readonly "hosts_up": number;
+  readonly "capacity": {
+    readonly "cpus": number;
+    readonly "cpu_percent"?: number;
+    readonly "vcpus": number;
+    readonly "vcpu_limit": number;
+    readonly "memory_mib": number;
+    readonly "used_memory_mib": number;
+    readonly "disk_mib": number;
+    readonly "used_disk_mib": number;
+  };
+  readonly "running": number;
+  readonly "stranded": number;
+  readonly "running_elsewhere": number;
+  readonly "instances": number;
+  readonly "unprotected": number;
+  readonly "backups_on": boolean;
+  readonly "last_backup"?: string;
+  readonly "setup": {
+    readonly "image": boolean;
+    readonly "instance": boolean;
+    readonly "backups": boolean;
+    readonly "password": boolean;
+    readonly "second_host": boolean;
+  };
+}
+
+export interface HostSummary {
+  readonly "id": string;
+  readonly "name": string;
+  readonly "region": string;
+  readonly "state": string;
+  readonly "since": string;
+  readonly "guests": number;
+  readonly "unprotected": number;
+  readonly "cpus": number;
+  readonly "cpu_percent"?: number;
+  readonly "vcpus": number;
+  readonly "vcpu_limit": number;
+  readonly "memory_mib": number;
+  readonly "used_memory_mib": number;
+  readonly "disk_mib": number;
+  readonly "used_disk_mib": number;
+}
+
 export interface Started {
   readonly "started": ReadonlyArray<string> | null;
   readonly "failed": Readonly<Record<string, string>> | null;
