@@ -119,6 +119,9 @@ func (a *Agent) collectHostStatus(ctx context.Context) *agentpb.HostStatus {
 	}
 
 	if a.cfg.Images == nil {
+		if a.cfg.SimLoad {
+			s.DiskMib, s.FreeMib = a.simulatedSpace()
+		}
 		return s // a simulated host has no disk
 	}
 

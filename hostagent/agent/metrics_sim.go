@@ -52,6 +52,14 @@ func (a *Agent) simulateMetrics(ctx context.Context) {
 	}
 }
 
+// simulatedSpace invents the size and the free space of a host's disk, in MiB. Larger guests use more of it.
+func (a *Agent) simulatedSpace() (size, free int64) {
+	size = 32 * a.cfg.MemoryMiB
+	free = size * 9 / 10
+	a.assignments.Each("boot/", func(i *agentpb.Item) { free -= 16 * i.GetBoot().MemoryMib })
+	return size, max(free, size/4)
+}
+
 // simulatedDiskSpeed is the bytes per second at which a simulated host's disk is fully used.
 const simulatedDiskSpeed = 400e6
 

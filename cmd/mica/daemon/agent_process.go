@@ -319,6 +319,9 @@ func simulated(base agent.Config, cfg *settings.Config) ([]agent.Config, error) 
 		c.Name = simName(n)
 		c.DataDir = filepath.Join(cfg.DataDir, "sim", c.Name)
 		c.RunDir = filepath.Join(cfg.RunDir, "sim", c.Name)
+		if cfg.SimHosts == 1 {
+			c.Name = cmp.Or(cfg.HostName, c.Name)
+		}
 		c.Zone = zones[n%len(zones)]
 		c.Region = c.Zone[:len(c.Zone)-1]
 		c.VCPUs, c.MemoryMiB, c.Accel = cfg.SimVCPUs, memory, "sim"

@@ -1,6 +1,7 @@
 package daemon
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -147,7 +148,7 @@ func serveWithoutServer(ctx context.Context, cfg *settings.Config, log *slog.Log
 		return err
 	}
 	if cfg.Hypervisor == "sim" {
-		cfg.HostName = simName(0)
+		cfg.HostName = cmp.Or(cfg.HostName, simName(0))
 	}
 
 	log.Warn("this server was removed from the cluster, so this machine runs only as a host. "+cluster.RejoinAdvice, "server_id", server.Identity().ID)

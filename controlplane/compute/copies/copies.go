@@ -129,8 +129,8 @@ func Missing(r store.Reader, host string) []Item {
 
 // unread returns the volumes whose only content is a snapshot outside some repositories.
 func unread(r store.Reader, repositories map[string]bool) (out []*model.Volume) {
-	for v := range store.Volumes.List(r) {
-		if !v.Loading || v.State == model.VolumeDeleting || Written(r, v) {
+	for v := range store.VolumesByLoading.Prefix(r, "") {
+		if v.State == model.VolumeDeleting || Written(r, v) {
 			continue
 		}
 		if s := store.Snapshots.Get(r, v.SnapshotID); s != nil && s.Repository != "" && !isInAny(s, repositories) {

@@ -215,6 +215,7 @@ func deviceKind(id string) string {
 
 // consoleRoutes has the commands for the console's own routes, by method and first segment.
 var consoleRoutes = map[string]func(in input) *command{
+	"GET problems":            func(input) *command { return mica("problem list") },
 	"GET instance-snapshots":  func(in input) *command { return mica("snapshots", in.text("instance")) },
 	"POST instance-snapshots": func(in input) *command { return mica("snapshot", in.text("Instance"), in.text("Name")) },
 	"DELETE instance-snapshots": func(in input) *command {

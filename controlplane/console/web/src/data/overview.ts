@@ -12,5 +12,7 @@ export const afterOverview = (): Promise<void> => Promise.race([new Promise<void
 export function useOverview(): Loaded<Overview> {
   const c = useCloud();
   const load = (): Promise<Overview> => json<Overview>("operator/overview").finally(answered);
-  return useLoaded(load, [c.refreshed], { keep: true, pause: () => 3000 });
+  // The server counts all instances for each answer, so a large cloud is asked less often.
+  const pause = (last?: Overview): number => 3000 + (last?.instances ?? 0);
+  return useLoaded(load, [c.refreshed], { keep: true, pause });
 }

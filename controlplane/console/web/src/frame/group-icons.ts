@@ -1,5 +1,5 @@
 import {
-  Activity, BookOpen, Boxes, CircleUser, Coins, Hammer, HardDrive, History, House, ListChecks, Network, Server, ShieldCheck, Split,
+  Activity, BookOpen, Boxes, CircleUser, Coins, HardDrive, History, House, ListChecks, Network, Server, ShieldCheck, Split,
   Users, Waypoints, Workflow, type IconNode,
 } from "lucide";
 import type { Group } from "../registry/page.ts";
@@ -17,7 +17,6 @@ export const groupIcons: Readonly<Record<Group, IconNode>> = {
   "Load balancing": Split,
   "Advanced network": Waypoints,
   "Automation": Workflow,
-  "Image Builder": Hammer,
   "Security": ShieldCheck,
   "Costs": Coins,
   "Help": BookOpen,

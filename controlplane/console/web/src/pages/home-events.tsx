@@ -33,9 +33,10 @@ function EventLine({ e }: { e: Event }): VNode {
   );
 }
 
-/** Viewing a running instance checks access to its serial console with this call. The audit log lists it, but it is not a change. */
+/** The console makes these calls to sign in, and to check access to a serial console. The trail lists them, but they are no changes. */
 const isPageView = (e: Event): boolean =>
-  e.EventName === "SendSerialConsoleSSHPublicKey" && (JSON.parse(e.CloudTrailEvent) as Details).userAgent?.startsWith("mica-console") === true;
+  ["GetSessionToken", "SendSerialConsoleSSHPublicKey"].includes(e.EventName)
+  && (JSON.parse(e.CloudTrailEvent) as Details).userAgent?.startsWith("mica-console") === true;
 
 /** The trail also records failed reads, such as a page's question for a password policy that does not exist. */
 const onlyChanges = { LookupAttributes: [{ AttributeKey: "ReadOnly", AttributeValue: "false" }] };
@@ -43,7 +44,7 @@ const onlyChanges = { LookupAttributes: [{ AttributeKey: "ReadOnly", AttributeVa
 const latestIn = async (region: string): Promise<Event[]> => (await lookupEvents(region, onlyChanges)).Events.filter((e) => !isPageView(e));
 
 export function Latest(): VNode | null {
-  const most = 6;
+  const most = 8;
   const all = useEverywhere((r) => [latestIn(r)]);
   if (all.length === 0) return null;
   return (

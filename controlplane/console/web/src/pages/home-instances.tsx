@@ -57,7 +57,7 @@ export function OwnInstances(): VNode | null {
         {all.length <= written && all.map((i) => <Single key={i.id} i={i} />)}
         {groups.slice(0, written).map(([name, list]) => <Kind key={name} name={name} list={list} />)}
       </ul>
-      {groups.length > written && <span class="faint">{w.others(groups.slice(written).flatMap(([, list]) => list).length)}</span>}
+      {groups.length > written && <span class="faint more">{w.others(groups.slice(written).flatMap(([, list]) => list).length)}</span>}
     </Panel>
   );
 }

@@ -86,9 +86,8 @@ function OperatorHome(): VNode {
       {critical}
       {failure !== null && <div><b>{words.home.hostsUnknown}</b><ErrorMessage of={failure} /></div>}
       {overview === undefined && failure === null && <Loading />}
-      {overview !== undefined && <><Setup of={overview.setup} /><CapacityTiles of={overview} /></>}
+      {overview !== undefined && <><Setup of={overview.setup} /><CapacityTiles of={overview} /><HostCards of={overview} /></>}
       {warnings}
-      {overview !== undefined && <HostCards of={overview} />}
       {overview?.hosts?.some((h) => h.cpu_percent !== undefined) === true
         && <Later load={async () => (await import("./home-load.tsx")).HostsLoad} with={{ hosts: overview.hosts }} />}
       {notices}

@@ -5,7 +5,7 @@ const finders = (): Promise<typeof import("../search/image-builder.ts")> => impo
 
 export const imageBuilder: readonly Page[] = [
   page({
-    title: "Image pipelines", addresses: ["/image-pipelines"], group: "Image Builder",
+    title: "Image pipelines", addresses: ["/image-pipelines"], group: "Automation",
     keywords: "builder golden base recipe weekly",
     finds: [async () => (await finders()).imagePipelines],
     command: "ListImagePipelines",
@@ -17,7 +17,7 @@ export const imageBuilder: readonly Page[] = [
     view: async () => (await import("../pages/image-builder.tsx")).ImagePipelinePage,
   }),
   page({
-    title: "Image builds", addresses: ["/image-builds"], group: "Image Builder",
+    title: "Image builds", addresses: ["/image-builds"], group: "Automation",
     keywords: "builder steps",
     finds: [async () => (await finders()).imageBuilds],
     command: "ListImageBuildVersions",

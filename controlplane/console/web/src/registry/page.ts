@@ -9,7 +9,7 @@ export const mainGroups = ["Home", "Hosts", "Instances", "Storage", "Network", "
 
 /** The groups behind the entry "More", in their order. */
 export const rareGroups = [
-  "Load balancing", "Advanced network", "Automation", "Image Builder", "Security", "Costs", "Help", "My account",
+  "Load balancing", "Advanced network", "Automation", "Security", "Costs", "Help", "My account",
 ] as const;
 
 export type Group = (typeof mainGroups)[number] | (typeof rareGroups)[number];
