@@ -41,7 +41,7 @@ func TestConsoleHandlesATenantsGuest(t *testing.T) {
 	o.Sees("moves from first to second while it runs")
 	o.Submit("Host", "second")
 	o.open("Jobs")
-	o.until("the migration to succeed", `() => /Migration of “miner”.*from first to second.*succeeded/s.test(document.querySelector("tbody").innerText)`)
+	o.until("the migration to succeed", `() => /Migration of “miner”.*from first to second.*succeeded/s.test(document.querySelector("tbody")?.innerText)`)
 
 	o.open("All instances")
 	o.ClickInRow("miner", "Terminate…")

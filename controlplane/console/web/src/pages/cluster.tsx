@@ -19,9 +19,11 @@ export function Cluster(): VNode {
     <>
       <Head />
       <ErrorMessage of={c.operatorFailure} />
-      <Servers of={cluster} />
-      {c.hosts.length > 1 ? <><CPUModels /><Rebalancing /><Encryption /></> : c.hostsKnown && <p class="quiet">{hostWords.needsSecond}</p>}
-      <BGPSessions hosts={c.hosts} />
+      <div class="cluster">
+        <Servers of={cluster} />
+        {c.hosts.length > 1 ? <><CPUModels /><Rebalancing /><Encryption /></> : c.hostsKnown && <p class="quiet">{hostWords.needsSecond}</p>}
+        <BGPSessions hosts={c.hosts} />
+      </div>
       <FoldedLog />
     </>
   );

@@ -16,7 +16,7 @@ type Item = NonNullable<Outlook["items"]>[number];
 
 /** The fates, from the worst to the best. */
 const fates = ["lost", "turned-off", "waits", "by-command", "by-itself"];
-const listed = 6;
+const listed = 4;
 
 /** Returns null for a host without an outlook. An older leader has none for a simulated host. */
 async function outlookOf(host: string): Promise<Outlook | null> {
@@ -46,7 +46,8 @@ function Fate({ i }: { i: Item }): VNode {
 export function HostLoss({ host }: { host: Host }): VNode {
   const [outlook, failure] = useLoaded(() => outlookOf(host.ID), [host.ID, host.Up, host.Guests], { keep: true, pause: () => 30_000 });
   const [showsAll, showAll] = useState(false);
-  const items = (outlook?.items ?? []).toSorted((a, b) => fates.indexOf(a.fate) - fates.indexOf(b.fate));
+  const rank = (i: Item): number => 2 * fates.indexOf(i.fate) + Number(i.instance !== undefined); // instances precede their volumes
+  const items = (outlook?.items ?? []).toSorted((a, b) => rank(a) - rank(b));
   return (
     <Panel title={w.title(!host.Up)}>
       <ErrorMessage of={failure} />
