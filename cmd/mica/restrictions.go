@@ -81,7 +81,7 @@ var restrictions = map[string]cli.Restriction{
 func reasonOf(pattern string) string {
 	method, path, _ := strings.Cut(pattern, " ")
 	route, _, _ := operator.FindRoute(method, path)
-	return route.SocketOnly
+	return route.ServerReason()
 }
 
 // pathOf returns a command's words after mica.

@@ -13,12 +13,7 @@ import (
 func (a *API) registerBackups(handle func(pattern string, h http.HandlerFunc)) {
 	a.registerPeerCopies(handle)
 	handle("GET /v1/backups", answer(func(r *http.Request) (any, error) { return a.Backups.Status(r.Context()) }))
-	handle("PUT /v1/backups", withBody(func(r *http.Request, in backup.Settings) (any, error) {
-		if err := a.Backups.On(r.Context(), in); err != nil {
-			return nil, err
-		}
-		return a.Backups.Status(r.Context())
-	}))
+	handle("PUT /v1/backups", withBody(a.turnOnBackups))
 	handle("POST /v1/backups/key", answer(func(r *http.Request) (any, error) { return a.Backups.ShowKey(r.Context()) }))
 	handle("GET /v1/backups/summary", answer(func(r *http.Request) (any, error) { return a.Backups.Summary(r.Context()) }))
 	handle("GET /v1/backups/{id}/contents", answer(func(r *http.Request) (any, error) { return a.Backups.Contents(r.Context(), r.PathValue("id")) }))
@@ -45,6 +40,23 @@ func (a *API) registerBackups(handle func(pattern string, h http.HandlerFunc)) {
 	handle("POST /v1/backups/restore", withBody(a.restoreFromBackup))
 	a.registerBackupFiles(handle)
 	handle("GET /v1/backups/progress", answer(func(*http.Request) (any, error) { return a.Backups.Progress(), nil }))
+}
+
+// BackupsTurnedOn is the answer to turning backups on. The console removes the status's key, so a page gets only NewKey.
+type BackupsTurnedOn struct {
+	*backup.Status
+	// NewKey is set only if this request has created the key.
+	NewKey string `json:"new_key,omitempty"`
+}
+
+func (a *API) turnOnBackups(r *http.Request, in backup.Settings) (any, error) {
+	key, err := a.Backups.Schedule(r.Context(), in)
+	if err != nil {
+		return nil, err
+	}
+
+	status, err := a.Backups.Status(r.Context())
+	return BackupsTurnedOn{Status: status, NewKey: key}, err
 }
 
 // restoreFromBackup also accepts the name of an instance that still exists.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
@@ -81,6 +82,10 @@ func (a *API) setCloudSetting(r *http.Request, in CloudSettingChange) (any, erro
 	}
 
 	err = a.DB.Update(r.Context(), store.Meta{Action: "SetCloudSetting", Actor: "operator"}, func(tx *store.Tx) error {
+		// A server of an older release would let any access key of the operator change this setting.
+		if option.Name == model.OptionMachineAccess.Name && !tx.Knows(schema.LinkSessions) {
+			return store.ErrUpgrading
+		}
 		return store.CloudSettings.Put(tx, &model.CloudSetting{Name: option.Name, Value: in.Value})
 	})
 	if err != nil {

@@ -213,21 +213,27 @@ func placeOf(r store.Reader, v *model.Volume) VolumePlace {
 
 func (a *API) moveVolume(r *http.Request) (any, error) {
 	var out VolumePlace
-	err := a.DB.Update(r.Context(), store.Meta{Action: "MoveVolume", Actor: "operator"}, func(tx *store.Tx) error {
-		v, err := findVolume(tx, r.PathValue("id"))
-		if err != nil {
-			return err
-		}
-		to, err := requestedHost(tx, r)
-		if pool := r.PathValue("pool"); pool != "" {
-			err = lifecycle.MoveToPool(tx, v, pool, a.Placement)
-		} else if err == nil {
-			_, err = lifecycle.MoveVolume(tx, v, to)
-		}
-		out = placeOf(tx, store.Volumes.Get(tx, v.ID))
+	err := a.DB.Update(r.Context(), store.Meta{Action: "MoveVolume", Actor: "operator"}, func(tx *store.Tx) (err error) {
+		out, err = a.beginVolumeMove(tx, r, r.PathValue("pool"))
 		return err
 	})
 	return out, err
+}
+
+// beginVolumeMove moves a request's volume to a pool of its host. Without a pool, it moves the volume to another host.
+func (a *API) beginVolumeMove(tx *store.Tx, r *http.Request, pool string) (VolumePlace, error) {
+	v, err := findVolume(tx, r.PathValue("id"))
+	if err != nil {
+		return VolumePlace{}, err
+	}
+
+	to, err := requestedHost(tx, r)
+	if pool != "" {
+		err = lifecycle.MoveToPool(tx, v, pool, a.Placement)
+	} else if err == nil {
+		_, err = lifecycle.MoveVolume(tx, v, to)
+	}
+	return placeOf(tx, store.Volumes.Get(tx, v.ID)), err
 }
 
 // requestedHost returns the ID of the host that a request's parameter "to" names, or "".

@@ -19,6 +19,7 @@ const (
 	PathUpgradeJob      = "/v1/upgrade/job"
 	PathUpgradePlan     = "/v1/upgrade/plan"
 	// PathPackage takes a Debian package as the body of a PUT, with the parameter sha256. The server that is called keeps it.
+	// A POST needs no parameter, and returns the upkeep.Package.
 	PathPackage = "/v1/upgrade/package"
 )
 

@@ -10,6 +10,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/client/operator"
+	"github.com/micacloud/mica/controlplane/importrun"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
 	"github.com/micacloud/mica/controlplane/services/iam"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -38,6 +39,8 @@ type Server struct {
 	Mailer *eventbus.Mailer
 	// Upkeep stores the packages for upgrades.
 	Upkeep *upkeep.Machine
+	// Imports runs `mica import` for the console.
+	Imports *importrun.Service
 
 	// ConsoleAddress returns where browsers reach the web console.
 	ConsoleAddress func() operator.ConsoleAddress
@@ -62,6 +65,8 @@ func (s *Server) Register(handle func(pattern string, h http.HandlerFunc)) {
 	handle("POST "+operator.PathTestMail, s.sendTestMail)
 	handle("POST "+PathPassword, s.checkPassword)
 	handle("PUT "+PathPackage, s.receivePackage)
+	handle("POST "+PathPackage, answer(s.acceptPackage))
+	s.registerImports(handle)
 	handle("GET "+operator.PathConsoleAddress, answer(func(*http.Request) (any, error) { return s.ConsoleAddress(), nil }))
 	handle("GET "+PathCertificateChecks, answer(func(r *http.Request) (any, error) { return s.CertificateChecks(r.Context()), nil }))
 	handle("GET "+PathNameChecks, answer(func(r *http.Request) (any, error) { return s.NameChecks(r.Context()), nil }))
@@ -149,6 +154,14 @@ func (s *Server) receivePackage(w http.ResponseWriter, r *http.Request) {
 	if err := s.Upkeep.Receive(r.URL.Query().Get("sha256"), r.Body); err != nil {
 		operator.Refuse(w, http.StatusBadRequest, err)
 	}
+}
+
+func (s *Server) acceptPackage(r *http.Request) (any, error) {
+	p, err := s.Upkeep.Accept(r.Context(), r.Body)
+	if err != nil {
+		return nil, apierr.New("InvalidParameterValue", "%v", err)
+	}
+	return p, nil
 }
 
 // PathPassword is where the leader checks passwords, so that it can count the failed attempts on all servers.

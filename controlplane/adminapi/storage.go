@@ -25,6 +25,10 @@ func (a *API) registerPools(handle func(pattern string, h http.HandlerFunc)) {
 	handle("PATCH /v1/hosts/{id}/pools/{name}", withBody(a.setPool))
 	handle("DELETE /v1/hosts/{id}/pools/{name}", answer(a.removePool))
 	handle("POST /v1/volumes/{id}/pool/{pool}", answer(a.moveVolume))
+	handle("GET /v1/hosts/{id}/pools/{name}/plan", answer(a.planPool))
+	handle("GET /v1/hosts/{id}/volumes", answer(a.hostVolumes))
+	handle("GET /v1/volumes/{id}/move-plan", answer(a.planVolumeMove))
+	handle("GET /v1/volume-moves", answer(a.volumeMoves))
 	handle("GET "+PathImportTargets+"/{id}", answer(a.importTarget))
 }
 
@@ -142,24 +146,12 @@ func (a *API) changePool(r *http.Request, c *agentpb.ChangePool) (PoolChange, er
 	if err != nil {
 		return PoolChange{}, err
 	}
-	h, err := lifecycle.FindHost(v, r.PathValue("id"))
-	switch {
-	case err != nil:
+	c.Name = r.PathValue("name")
+	h, err := checkPoolChange(v, r.PathValue("id"), c)
+	if err != nil {
 		return PoolChange{}, err
-	case !v.Knows(schema.StoragePools):
-		return PoolChange{}, store.ErrUpgrading
-	case !h.Up:
-		return PoolChange{}, apierr.New("IncorrectState", "host %s is down", h.Name)
-	case !slices.Contains(h.Features, model.FeaturePools):
-		return PoolChange{}, apierr.New("UnsupportedOperation", "host %s cannot have pools, because it is simulated or runs an older release", h.Name)
 	}
 
-	c.Name = r.PathValue("name")
-	if c.Kind == agentpb.ChangePool_REMOVE {
-		if err := lifecycle.CheckPoolUnused(v, h, c.Name); err != nil {
-			return PoolChange{}, err
-		}
-	}
 	reply, err := a.Hosts.Command(r.Context(), h.ID, &agentpb.Command{Kind: &agentpb.Command_ChangePool{ChangePool: c}})
 	var changed agentpb.PoolChanged
 	if err == nil {
@@ -169,4 +161,22 @@ func (a *API) changePool(r *http.Request, c *agentpb.ChangePool) (PoolChange, er
 		return PoolChange{}, apierr.New("IncorrectState", "%v", err)
 	}
 	return PoolChange{Host: h.ID, Path: changed.Path, Types: changed.Types, OnDefaultDisk: changed.OnDefaultDisk}, nil
+}
+
+// checkPoolChange makes the checks that do not need the host's answer, and returns the host.
+func checkPoolChange(v store.View, host string, c *agentpb.ChangePool) (*model.Host, error) {
+	h, err := lifecycle.FindHost(v, host)
+	switch {
+	case err != nil:
+		return nil, err
+	case !v.Knows(schema.StoragePools):
+		return nil, store.ErrUpgrading
+	case !h.Up:
+		return nil, apierr.New("IncorrectState", "host %s is down", h.Name)
+	case !slices.Contains(h.Features, model.FeaturePools):
+		return nil, apierr.New("UnsupportedOperation", "host %s cannot have pools, because it is simulated or runs an older release", h.Name)
+	case c.Kind == agentpb.ChangePool_REMOVE:
+		return h, lifecycle.CheckPoolUnused(v, h, c.Name)
+	}
+	return h, nil
 }

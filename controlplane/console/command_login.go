@@ -28,6 +28,9 @@ type grant struct {
 
 const grantPurpose = "mica login"
 
+// commandAgent stands for the browser in the row of a session of `mica login`.
+const commandAgent = "mica login"
+
 // approveLogin creates a second session for the signed-in user, and answers with the code by which a command fetches it. The code
 // is useless without the secret of the command that chose the challenge.
 func (c *Console) approveLogin(w http.ResponseWriter, r *http.Request) {
@@ -53,7 +56,7 @@ func (c *Console) approveLogin(w http.ResponseWriter, r *http.Request) {
 	t, err := auth.SealSession(v, s.Account, user, s.Session)
 	if err == nil {
 		s.Temporary = *t
-		row := s.row(r, "mica login")
+		row := s.row(r, commandAgent)
 		row.Issued, row.Grant = c.cfg.Now(), seal(v, grantPurpose, grant{*t, in.Challenge, c.cfg.Now().Add(codeLife)})
 		err = c.keep(r.Context(), row)
 	}

@@ -9,6 +9,7 @@ import (
 	"io"
 	"net/http"
 	"net/url"
+	"slices"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/client/operator"
@@ -37,6 +38,9 @@ func (c *Console) operate(w http.ResponseWriter, r *http.Request) {
 	case route.SocketOnly != "":
 		operator.Refuse(w, http.StatusForbidden, route.Refusal())
 		return
+	case route.Machines != "" && !c.hasMachineAccess(of(r)):
+		c.refuseMachines(w, r, route)
+		return
 	}
 
 	// Only what was checked is passed on. A header could make the API read parameters from the body, or upgrade the connection.
@@ -50,6 +54,10 @@ func (c *Console) operate(w http.ResponseWriter, r *http.Request) {
 	if route.Pattern == "GET backups/download" {
 		w = &attachment{ResponseWriter: w, name: cmp.Or(query.Get("name"), "download")}
 	}
+	if route.Streams {
+		c.forwardFile(w, next)
+		return
+	}
 	if route.Audit != "" {
 		c.forwardChange(w, next, route, teacher)
 		return
@@ -58,11 +66,17 @@ func (c *Console) operate(w http.ResponseWriter, r *http.Request) {
 	c.operator.ServeHTTP(w, next)
 }
 
+// returnsBackupKey reports whether the operator's API answers a request with the status of the backups.
+func returnsBackupKey(r *http.Request) bool {
+	route, _ := routeOf(r)
+	return slices.Contains([]string{"GET backups", "PUT backups", "PUT backups/copy"}, route.Pattern)
+}
+
 // reviseResponse changes what the operator's API has answered, before a page or a command gets it.
 func reviseResponse(resp *http.Response) error {
 	const routerText = "404 page not found\n"
 	missing := resp.StatusCode == http.StatusNotFound || resp.StatusCode == http.StatusMethodNotAllowed
-	hasKey := resp.StatusCode == http.StatusOK && resp.Request.Method == http.MethodGet && resp.Request.URL.Path == "/v1/backups"
+	hasKey := resp.StatusCode == http.StatusOK && returnsBackupKey(resp.Request)
 	if !missing && !hasKey {
 		return nil
 	}

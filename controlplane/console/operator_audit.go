@@ -46,6 +46,16 @@ func (c *Console) forwardChange(w http.ResponseWriter, r *http.Request, route op
 	c.operator.ServeHTTP(out, r)
 }
 
+// forwardFile is forwardChange for a request whose body is a file of any size.
+func (c *Console) forwardFile(w http.ResponseWriter, r *http.Request) {
+	out := &outcome{ResponseWriter: w}
+	defer c.audit(of(r).identity(r), r, nil, out)
+
+	r.Body = io.NopCloser(patientReader{r.Body, http.NewResponseController(w)})
+	r.Header.Set(audited, "1")
+	c.operator.ServeHTTP(out, r)
+}
+
 func routeOf(r *http.Request) (operator.Route, []string) {
 	route, ids, _ := operator.FindRoute(r.Method, strings.TrimPrefix(r.URL.Path, "/v1/"))
 	return route, ids
@@ -62,12 +72,18 @@ func (c *Console) AuditCommands(socket http.Handler) http.Handler {
 			socket.ServeHTTP(w, r)
 			return
 		}
-		body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, bodyLimit(route)))
-		if err != nil {
-			http.Error(w, err.Error(), http.StatusRequestEntityTooLarge)
-			return
+
+		var body []byte
+		if !route.Streams {
+			var err error
+			body, err = io.ReadAll(http.MaxBytesReader(w, r.Body, bodyLimit(route)))
+			if err != nil {
+				http.Error(w, err.Error(), http.StatusRequestEntityTooLarge)
+				return
+			}
+			r.Body = io.NopCloser(bytes.NewReader(body))
 		}
-		r.Body = io.NopCloser(bytes.NewReader(body))
+
 		out := &outcome{ResponseWriter: w}
 		defer c.audit(action.Identity{Account: c.cfg.Account, User: "root", Agent: "mica"}, r, body, out)
 		socket.ServeHTTP(out, r)

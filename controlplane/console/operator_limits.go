@@ -120,11 +120,11 @@ func checkBackupDirectory(place string) error {
 	clean := path.Clean(place)
 	switch {
 	case strings.Contains(place, "://"):
-		return errors.New("the console accepts only a directory; to back up to a bucket, run `mica backup on` on a server")
+		return errors.New("without machine access, the console accepts only a directory; to back up to a bucket, sign in with a link from `mica console-login`")
 	case !path.IsAbs(clean):
 		return fmt.Errorf("%q is not an absolute path; enter a directory such as /mnt/backup/mica", place)
 	case clean == "/" || slices.ContainsFunc(systemDirectories, func(dir string) bool { return strings.HasPrefix(clean+"/", dir+"/") }):
-		return fmt.Errorf("%s is a system directory; choose another directory, or run `mica backup on` on a server", clean)
+		return fmt.Errorf("%s is a system directory; choose another directory, or sign in with a link from `mica console-login`", clean)
 	}
 	return nil
 }

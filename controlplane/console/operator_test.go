@@ -58,7 +58,7 @@ func TestEveryRouteAdmitsOnlyWhomItNames(t *testing.T) {
 		}
 		for who, key := range everyone {
 			status := http.StatusForbidden
-			if route.SocketOnly == "" && (who == "operator" || (who == "assistant" && route.Teachers)) {
+			if route.ServerReason() == "" && (who == "operator" || (who == "assistant" && route.Teachers)) {
 				status = http.StatusOK
 			}
 			s.expectBoth(key, strings.NewReplacer("accounts/*", "accounts/student", "*", "c").Replace(route.Pattern)+"?class=c {}", status, "")
@@ -74,7 +74,7 @@ func TestChangesAndSecretsHaveTheirRules(t *testing.T) {
 	}
 	s := newSchool(t)
 	root := s.keyOf("teacher", "root", action.Session{})
-	for _, request := range []string{"PUT backups", "PUT backups/copy", "POST accounts/1/key", "GET access", "GET backup", "GET instances/i-1/console"} {
+	for _, request := range []string{"POST accounts/1/key", "GET access", "GET backup", "GET instances/i-1/console"} {
 		s.expectBoth(root, request, http.StatusForbidden, "only root on a server")
 	}
 	for _, request := range []string{"GET backups/%2e%2e/access", "GET instances/i-1%2F..%2F..%2Faccess", "GET unknown", "HEAD backups/summary"} {

@@ -123,6 +123,8 @@ type Welcome struct {
 	Ends     time.Time `json:"ends"`
 	Regions  []string  `json:"regions"`
 	Operator bool      `json:"operator"`
+	// MachineAccess says that the session may install packages, and use the machines' disks and files.
+	MachineAccess bool `json:"machine_access,omitempty"`
 	// AccountName is what the sign-in form takes in place of the account's ID.
 	AccountName string `json:"account_name,omitempty"`
 	// Person is the user's identity at the organization's identity provider.
@@ -134,7 +136,8 @@ type Welcome struct {
 
 func (c *Console) welcome(w http.ResponseWriter, s *session) {
 	answer(w, Welcome{
-		Account: s.Account, User: s.User, Ends: s.Ends, Regions: c.cfg.Regions, Operator: c.isOperator(s),
+		MachineAccess: c.hasMachineAccess(s),
+		Account:       s.Account, User: s.User, Ends: s.Ends, Regions: c.cfg.Regions, Operator: c.isOperator(s),
 		AccountName: ptr.Val(store.Accounts.Get(c.cfg.DB.Stale(), s.Account)).Name, Person: s.Person, Teaches: c.classesOf(s),
 	})
 }
@@ -198,6 +201,9 @@ func (c *Console) signIn(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "the session expired immediately: check that the servers' clocks are synchronized", http.StatusServiceUnavailable)
 		return
 	}
+	if in.Link != "" {
+		r = withUsedLink(r)
+	}
 	c.enter(w, r, proven.Account, proven.UserID, *proven.Session) // the session ends when its access key does
 }
 
@@ -247,7 +253,10 @@ func (c *Console) begin(w http.ResponseWriter, r *http.Request, account string, 
 		http.Error(w, "the session expired immediately: check that the servers' clocks are synchronized", http.StatusServiceUnavailable)
 		return
 	}
-	if err := c.keep(r.Context(), s.row(r, r.UserAgent())); err != nil && s.Person != "" { // nobody could revoke it
+
+	row := s.row(r, r.UserAgent())
+	row.FromLink = usedLink(r)
+	if err := c.keep(r.Context(), row); err != nil && s.Person != "" { // nobody could revoke it
 		http.Error(w, err.Error(), http.StatusServiceUnavailable)
 		return
 	} else if err != nil {
@@ -255,6 +264,11 @@ func (c *Console) begin(w http.ResponseWriter, r *http.Request, account string, 
 	}
 	if s.Person != "" {
 		c.recordSignIn(r, s, "ConsoleLogin")
+	}
+
+	// The leader has written the row, and machine access is read from this server's copy of it.
+	if c.isOperator(s) {
+		_, _ = c.cfg.DB.Read(r.Context()) // after a failure, a later request sees the row
 	}
 
 	text, _ := json.Marshal(s.Temporary) // cannot fail: only plain values

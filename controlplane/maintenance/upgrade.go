@@ -101,7 +101,7 @@ func (s *Service) planMachine(r store.Reader, in UpgradeRequest, a answer) Machi
 	case a.Package == in.Packages[0].Version:
 		p.Notes = []string{"It already runs this version."}
 	case n < 0:
-		p.Obstacles = []string{"it needs a package for " + a.Arch + "; give --to once for each architecture"}
+		p.Obstacles = []string{"it needs a package for " + a.Arch + "; give one package for each architecture"}
 	default:
 		p.Digest, p.Notes = in.Packages[n].Digest, s.restartNotes(r, a.Machine)
 		if why := cmp.Or(s.sickness(r, a.Machine), s.quorumObstacle(a.Server)); why != "" {

@@ -67,6 +67,28 @@ func (m *Machine) OpenPackage(digest string) (*os.File, error) {
 
 // Receive stores a package if it has the digest, and deletes old packages.
 func (m *Machine) Receive(digest string, from io.Reader) error {
+	return m.store(from, func(_, received string) error {
+		if received != digest {
+			return errors.New("the package changed on its way")
+		}
+		return nil
+	})
+}
+
+// Accept is Receive for a sender that cannot read packages, such as a browser. It stores only a package of Mica.
+func (m *Machine) Accept(ctx context.Context, from io.Reader) (p Package, err error) {
+	err = m.store(from, func(path, _ string) (err error) {
+		p, err = Inspect(ctx, path)
+		if err != nil {
+			return errors.New(strings.ReplaceAll(err.Error(), path, "the file"))
+		}
+		return nil
+	})
+	return p, err
+}
+
+// store writes a temporary file, and keeps it under its digest if check accepts it.
+func (m *Machine) store(from io.Reader, check func(path, digest string) error) error {
 	dir := filepath.Join(m.Dir, "packages")
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return err
@@ -84,13 +106,17 @@ func (m *Machine) Receive(digest string, from io.Reader) error {
 	}
 	defer os.Remove(f.Name())
 	sum := sha256.New()
-	_, err = io.Copy(io.MultiWriter(f, sum), io.LimitReader(from, maxPackage))
+	size, err := io.Copy(io.MultiWriter(f, sum), io.LimitReader(from, maxPackage+1))
 	if err := errors.Join(err, f.Sync(), f.Close()); err != nil {
 		return err
 	}
 
-	if hex.EncodeToString(sum.Sum(nil)) != digest {
-		return errors.New("the package changed on its way, or is larger than 1 GiB")
+	if size > maxPackage {
+		return errors.New("the package is larger than 1 GiB")
+	}
+	digest := hex.EncodeToString(sum.Sum(nil))
+	if err := check(f.Name(), digest); err != nil {
+		return err
 	}
 	return errors.Join(os.Rename(f.Name(), m.packagePath(digest)), atomicfile.SyncDir(dir))
 }

@@ -79,7 +79,7 @@ func UsesSocket(cmd *cobra.Command) bool {
 
 // sendToOperator sends a request of the operator's API to the endpoint.
 func (c *API) sendToOperator(r *http.Request) (*http.Response, error) {
-	if route, _, _ := operator.FindRoute(r.Method, strings.TrimPrefix(r.URL.Path, "/v1/")); route.SocketOnly != "" {
+	if route, _, _ := operator.FindRoute(r.Method, strings.TrimPrefix(r.URL.Path, "/v1/")); route.ServerReason() != "" {
 		return nil, errors.New(apierr.From(route.Refusal()).Message)
 	}
 	var body []byte

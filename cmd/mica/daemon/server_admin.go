@@ -61,7 +61,7 @@ func (s *serverProcess) newOperator(types *ec2.TypeTable, rootKey, rootSecret st
 func (s *serverProcess) newServerAPI(ctx context.Context) *adminapi.Server {
 	api := &adminapi.Server{
 		ID: s.id, DB: s.node, Events: s.bus, LeadershipMoved: s.leadership, Stopping: ctx.Done(),
-		Mailer: s.cfg.Mailer, Upkeep: s.upkeep,
+		Mailer: s.cfg.Mailer, Upkeep: s.upkeep, Imports: s.newImports(ctx),
 		ConsoleAddress:    s.consoleAddress,
 		CertificateChecks: func(context.Context) any { return s.certs.checks(time.Now()) },
 		NameChecks:        func(ctx context.Context) any { return nameChecks(ctx, s.cfg, s.names) },

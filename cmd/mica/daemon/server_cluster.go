@@ -12,6 +12,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"time"
 
 	"google.golang.org/grpc"
@@ -224,10 +225,13 @@ func (s *serverProcess) leadership() <-chan struct{} {
 
 // answeredHere reports whether each server answers a request itself, instead of forwarding it to the leader.
 func answeredHere(r *http.Request) bool {
+	if strings.HasPrefix(r.URL.Path+"/", adminapi.PathImports+"/") {
+		return true
+	}
 	return slices.Contains([]string{
 		"/healthz", "/v1/status", "/v1/access", adminapi.PathImageFile, adminapi.PathPackage, adminapi.PathBucketStore, PathLogin, operator.PathTestMail,
 		adminapi.PathJoining, operator.PathConsoleAddress, adminapi.PathCertificateChecks, adminapi.PathNameChecks,
-		adminapi.PathRecover, adminapi.PathReaddress,
+		adminapi.PathRecover, adminapi.PathReaddress, adminapi.PathSelfTestGuests,
 	}, r.URL.Path)
 }
 

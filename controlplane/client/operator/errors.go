@@ -17,6 +17,8 @@ const (
 	NotLeader    = "NotLeader"    // nothing was changed, and the next leader may accept the request
 	NotInCluster = "NotInCluster" // the server has no cluster port
 	NoSerialPort = "NoSerialPort" // the guest is not running, or was started without a serial port
+
+	NoMachineAccess = "NoMachineAccess" // the browser session may not use the machines' packages, disks and files
 )
 
 // Error is a refusal. apierr.Is recognizes its code.

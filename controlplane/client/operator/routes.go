@@ -1,6 +1,7 @@
 package operator
 
 import (
+	"cmp"
 	"fmt"
 	"net/http"
 	"regexp"
@@ -29,11 +30,26 @@ type Route struct {
 	Teachers bool
 	// SocketOnly is the reason why only root on a server may use the route. It continues "because".
 	SocketOnly string
+	// Machines is the reason why the route needs machine access, which only some browser sessions have besides root on a
+	// server. It continues "because". Such a route never shows a key, or opens an account or a guest.
+	Machines string
+	// Streams says that the body is a large file, which is passed on unread.
+	Streams bool
 }
 
-// Refusal explains why a SocketOnly route cannot be used from another machine.
+// ServerReason says why a command can use the route only as root on a server. It is empty if a profile is enough.
+func (r Route) ServerReason() string { return cmp.Or(r.SocketOnly, r.Machines) }
+
+// MachineRefusal explains why a browser session cannot use a route that needs machine access.
+func (r Route) MachineRefusal() error {
+	return apierr.WithStatus(http.StatusForbidden, NoMachineAccess,
+		"this session has no machine access, which the request needs because %s; sign in with a link from `mica console-login`, "+
+			"or run `mica cloud-setting set machine-access any` on a server", r.Machines)
+}
+
+// Refusal explains why a route with a ServerReason cannot be used from another machine.
 func (r Route) Refusal() error {
-	return apierr.WithStatus(http.StatusForbidden, "SocketOnly", "only root on a server can do this, because %s", r.SocketOnly)
+	return apierr.WithStatus(http.StatusForbidden, "SocketOnly", "only root on a server can do this, because %s", r.ServerReason())
 }
 
 // FindRoute returns the route of a request, and the segments that its stars stand for. path is below /v1/, and not escaped.
@@ -80,7 +96,7 @@ func match(pattern, segments []string) (stars []string, ok bool) {
 	return stars, true
 }
 
-// The reasons for SocketOnly.
+// The reasons for SocketOnly and Machines.
 const (
 	showsKeys    = "it shows or replaces keys that open the whole cloud"
 	opensAccount = "it gives lasting access to another account"
@@ -88,6 +104,7 @@ const (
 	usesFiles    = "it reads or writes any file or disk of a machine"
 	sendsData    = "it sends every account's data to a place of the caller's choice"
 	runsCode     = "it runs a package as root on every machine"
+	logsIn       = "it connects to other machines as the server, and reads their disks"
 	isForServer  = "it concerns the server on which it runs"
 	isInternal   = "only the web console's server uses it"
 )
@@ -104,6 +121,7 @@ var Routes = slices.Concat(reads(
 	"members/*/removal", "name-checks", "offerings", "outlook", "overview", "path", "peer-copies", "pools", "prices", "quotas", "quotas/requests",
 	"rebalancing", "rebalancing/plan", "replication", "seal-keys", "self-tests/*", "sso", "sso/tests/*", "status", "strays", "tokens", "upgrade",
 	"volumes/*/move", "cloud-settings", "cloud-settings/*", "replication/*", "clock",
+	"hosts/*/pools/*/plan", "hosts/*/volumes", "imports", "self-tests/*/report", "volume-moves", "volumes/*/move-plan",
 ), []Route{
 	{Pattern: "GET classes", Teachers: true},
 	{Pattern: "GET classes/*/contents", Teachers: true},
@@ -174,6 +192,7 @@ var Routes = slices.Concat(reads(
 	{Pattern: "POST jobs/*/cancel", Audit: "CancelOperatorJob"},
 	{Pattern: "PUT cpu-models", Audit: "SetCPUModel"},
 	{Pattern: "PUT cloud-settings/*", Audit: "SetCloudSetting"},
+	{Pattern: "PUT cloud-settings/machine-access", Audit: "SetMachineAccess", Machines: "it decides who may become root on the machines"},
 	{Pattern: "PUT rebalancing", Audit: "SetRebalancing", Previews: true},
 
 	{Pattern: "POST instances/*/migrate", Audit: "MigrateInstance"},
@@ -199,15 +218,23 @@ var Routes = slices.Concat(reads(
 	{Pattern: "DELETE image-aliases", Audit: "DeleteImageAlias"},
 	{Pattern: "POST images", SocketOnly: usesFiles},
 	{Pattern: "PUT images/file", SocketOnly: usesFiles},
-	{Pattern: "POST self-tests", Audit: "StartSelfTest", SocketOnly: usesFiles},
+	{Pattern: "POST self-tests", Audit: "StartSelfTest", Machines: usesFiles},
+	{Pattern: "POST self-tests/guests", Audit: "PrepareSelfTest", Machines: usesFiles},
 	{Pattern: "GET import-targets/*", SocketOnly: isForServer},
+
+	{Pattern: "POST imports/keys", Audit: "ReadImportHostKey", Machines: logsIn},
+	{Pattern: "POST imports/machines", Audit: "ListImportSource", Machines: logsIn},
+	{Pattern: "POST imports/plan", Audit: "PlanMachineImport", Machines: logsIn},
+	{Pattern: "POST imports", Audit: "StartMachineImport", Machines: logsIn},
+	{Pattern: "POST imports/*/resume", Audit: "ResumeMachineImport", Machines: logsIn},
+	{Pattern: "DELETE imports/*", Audit: "DeleteMachineImport"},
 
 	{Pattern: "POST volumes/*/move", Audit: "MoveVolume"},
 	{Pattern: "POST volumes/*/pool/*", Audit: "MoveVolume"},
 	{Pattern: "DELETE hosts/*/pools/*", Audit: "RemovePool"},
-	{Pattern: "PATCH hosts/*/pools/*", Audit: "ModifyPool", SocketOnly: usesFiles},
-	{Pattern: "POST hosts/*/pools/*", Audit: "AddPool", SocketOnly: usesFiles},
-	{Pattern: "POST ceph", Audit: "ModifyCeph", SocketOnly: usesFiles},
+	{Pattern: "PATCH hosts/*/pools/*", Audit: "ModifyPool", Machines: usesFiles},
+	{Pattern: "POST hosts/*/pools/*", Audit: "AddPool", Machines: usesFiles},
+	{Pattern: "POST ceph", Audit: "ModifyCeph", Machines: usesFiles},
 	{Pattern: "PATCH replication", Audit: "SetReplication"},
 	{Pattern: "POST replication/*/now", Audit: "ReplicateNow"},
 	{Pattern: "PUT replication/*/peer", Audit: "SetReplicaPeer"},
@@ -227,8 +254,8 @@ var Routes = slices.Concat(reads(
 	{Pattern: "POST backups/verify", Audit: "VerifyBackup"},
 	{Pattern: "POST backups/restore", Audit: "RestoreFromBackup", Previews: true},
 	{Pattern: "GET backups/download", Audit: "DownloadFromBackup"},
-	{Pattern: "PUT backups", Audit: "ScheduleBackups", SocketOnly: sendsData},
-	{Pattern: "PUT backups/copy", Audit: "SetBackupCopy", SocketOnly: sendsData},
+	{Pattern: "PUT backups", Audit: "ScheduleBackups", Machines: sendsData},
+	{Pattern: "PUT backups/copy", Audit: "SetBackupCopy", Machines: sendsData},
 	{Pattern: "POST backups/key", SocketOnly: showsKeys},
 
 	{Pattern: "POST joining", Audit: "OpenClusterPort"},
@@ -239,8 +266,9 @@ var Routes = slices.Concat(reads(
 	{Pattern: "DELETE api-address", Audit: "RemoveAPIAddress"},
 	{Pattern: "POST upgrade", Audit: "FinishUpgrade"},
 	{Pattern: "POST mail/test", Audit: "SendTestMail"},
-	{Pattern: "POST upgrade/job", Audit: "UpgradeCluster", SocketOnly: runsCode},
-	{Pattern: "POST upgrade/plan", SocketOnly: runsCode},
+	{Pattern: "POST upgrade/job", Audit: "UpgradeCluster", Machines: runsCode},
+	{Pattern: "POST upgrade/plan", Audit: "PlanUpgrade", Machines: runsCode},
+	{Pattern: "POST upgrade/package", Audit: "UploadPackage", Machines: runsCode, Streams: true},
 	{Pattern: "PUT upgrade/package", SocketOnly: runsCode},
 	{Pattern: "GET access", SocketOnly: showsKeys},
 	{Pattern: "GET backup", SocketOnly: showsKeys},

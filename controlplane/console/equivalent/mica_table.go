@@ -162,6 +162,41 @@ var operatorRoutes = map[string]recipe{
 		return mica("backup restore-"+kind, in.text("id")).from(in, "from", "in-place")
 	}),
 
+	"PUT backups": one(func(in input) *command {
+		return mica("backup on", cmp.Or(in.text("place"), "<place>")).flag("every", in.text("hours")).from(in, "at", "keep", "replace", "take-over")
+	}),
+	"PUT backups/copy":    one(func(in input) *command { return mica("backup copy", in.text("place")).from(in, "replace") }),
+	"DELETE backups/copy": one(func(input) *command { return mica("backup copy").set("off", true) }),
+
+	"GET pools":              plain("storage list"),
+	"POST hosts/*/pools/*":   one(addPool),
+	"PATCH hosts/*/pools/*":  one(setPool),
+	"DELETE hosts/*/pools/*": one(func(in input) *command { return mica("storage delete", in.ids...).set("lost", in.is("lost")) }),
+	"POST volumes/*/move":    plain("volume move", "to"),
+	"POST volumes/*/pool/*":  one(func(in input) *command { return mica("volume move", in.ids[0]).flag("pool", in.ids[1]) }),
+	"GET ceph":               plain("storage ceph status"),
+	"POST ceph":              one(changeCeph),
+
+	"GET jobs":                          plain("cluster job list"),
+	"GET upgrade":                       plain("cluster upgrade"),
+	"POST upgrade":                      one(func(input) *command { return mica("cluster upgrade").set("finish", true) }),
+	"POST upgrade/package":              preparation,
+	"POST upgrade/plan":                 preparation,
+	"POST upgrade/job":                  one(upgradeTo),
+	"POST self-tests/guests":            preparation,
+	"POST self-tests":                   one(startSelfTest),
+	"GET cloud-settings":                plain("cloud-setting list"),
+	"PUT cloud-settings/*":              one(func(in input) *command { return mica("cloud-setting set", in.ids[0], in.text("value")) }),
+	"PUT cloud-settings/machine-access": one(func(in input) *command { return mica("cloud-setting set", "machine-access", in.text("value")) }),
+	"POST mail/test":                    one(func(in input) *command { return mica("mail test", in.text("to")) }),
+
+	"POST imports/keys":     preparation,
+	"POST imports/plan":     preparation,
+	"POST imports/machines": one(func(in input) *command { return mica("import", in.text("address")).set("list", true) }),
+	"POST imports":          one(importMachines),
+	"POST imports/*/resume": one(func(input) *command { return missing }),
+	"DELETE imports/*":      one(func(input) *command { return missing }),
+
 	"GET advisories":      plain("advisory list"),
 	"PUT advisories/*":    plain("advisory add", "url"),
 	"DELETE advisories/*": plain("advisory delete"),

@@ -17,9 +17,11 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/retire"
 	"github.com/micacloud/mica/controlplane/console"
 	"github.com/micacloud/mica/controlplane/console/equivalent"
+	"github.com/micacloud/mica/controlplane/importrun"
 	"github.com/micacloud/mica/controlplane/maintenance"
 	"github.com/micacloud/mica/controlplane/monitor/load"
 	"github.com/micacloud/mica/controlplane/monitor/problem"
+	"github.com/micacloud/mica/controlplane/selftest"
 	"github.com/micacloud/mica/controlplane/services/course"
 	"github.com/micacloud/mica/controlplane/services/iam"
 	"github.com/micacloud/mica/controlplane/services/jobs"
@@ -27,6 +29,8 @@ import (
 	"github.com/micacloud/mica/controlplane/tenancy/accounts"
 	"github.com/micacloud/mica/hostagent/agent"
 	"github.com/micacloud/mica/hostagent/host/doctor"
+	"github.com/micacloud/mica/internal/guest/machine"
+	"github.com/micacloud/mica/internal/upkeep"
 )
 
 // roots lists the types that the pages send or receive as JSON, each under its name in TypeScript.
@@ -73,6 +77,26 @@ type roots struct {
 	InstanceExplanation adminapi.Explanation
 	OutsideAddress      adminapi.OutsideAddress
 	AdvisoryFeed        adminapi.AdvisoryView
+
+	// The operator's API: storage, upgrades, self-tests and imports.
+	Pool           adminapi.PoolView
+	HostVolume     adminapi.HostVolume
+	VolumePlace    adminapi.VolumePlace
+	PoolChange     adminapi.PoolChange
+	CephChange     cephcluster.Change
+	CephPreview    cephcluster.Preview
+	Upgrade        cluster.Upgrade
+	UpgradePlan    maintenance.UpgradePlan
+	UpgradePackage upkeep.Package
+	SelfTest       selftest.Run
+	CloudSetting   adminapi.CloudSetting
+	ImportSource   importrun.Source
+	ImportKeys     importrun.Keys
+	ImportRequest  importrun.Request
+	ImportPlan     importrun.Plan
+	ImportRun      importrun.Run
+	SourceMachine  importrun.Machine
+	SourceDisk     machine.Disk
 
 	// Accounts and classes.
 	NewAccount        adminapi.NewAccount

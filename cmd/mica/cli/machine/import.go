@@ -20,7 +20,7 @@ import (
 
 // importer is one run of mica import.
 type importer struct {
-	all, dryRun, newMACs, v2v                      bool
+	all, dryRun, list, newMACs, v2v                bool
 	rename, instanceType, volumeType, passwordFile string
 	groups, skipped, sshOptions, v2vOptions        []string
 	networks                                       map[string]string
@@ -66,6 +66,7 @@ func importCommand() *cobra.Command {
 
 	f := c.Flags()
 	f.BoolVar(&o.all, "all", false, "import every machine of the source that has not been imported")
+	f.BoolVar(&o.list, "list", false, "only list the source's machines, and say which cannot be imported now")
 	f.BoolVar(&o.dryRun, "dry-run", false, "only print the plan and check it")
 	f.StringVar(&o.rename, "name", "", "`name` of the instance (default: the machine's name)")
 	f.StringVar(&o.instanceType, "type", "", "instance `type` (default: a custom type of the machine's size)")
@@ -96,6 +97,10 @@ func (o *importer) run(cmd *cobra.Command, api *cli.API, args []string) error {
 	names, err := o.choose(ctx, args[1:])
 	if err != nil {
 		return err
+	}
+
+	if o.list {
+		return o.listMachines(ctx, names)
 	}
 
 	var results []*machineImport
@@ -160,7 +165,7 @@ func (o *importer) choose(ctx context.Context, names []string) (_ []string, err 
 		return nil, err
 	case len(names) == 0:
 		return nil, fmt.Errorf("%s has no virtual machines", o.from)
-	case !o.all:
+	case !o.all && !o.list:
 		return nil, fmt.Errorf("pass --all, or name some of these machines: %s", cli.Printable(strings.Join(names, ", ")))
 	}
 	return names, nil

@@ -153,6 +153,7 @@ func (t *transfer) start(ctx context.Context, request *jobs.Machine) error {
 			return err
 		}
 		t.job = *out.Job.JobId
+		t.cmd.PrintErrf("Started %s\n", t.job) // package importrun reads this line, and the line of resume
 	}
 	return backoff.Between(10*time.Millisecond, time.Second).Poll(ctx, func() (_ bool, err error) {
 		t.snapshots, err = client.Do(ctx, t.api.Client, &jobs.GetImportRequest{JobId: &t.job})

@@ -9,6 +9,7 @@ import "./layout.css";
 import "./pages.css";
 import "./styles/hosts.css";
 import "./styles/home.css";
+import "./styles/machines.css";
 import { json, onSessionEnd } from "./data/api.ts";
 import { cloud, useCloud } from "./data/cloud.ts";
 import { comeBack } from "./data/issuer.ts";

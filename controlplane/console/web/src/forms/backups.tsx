@@ -1,11 +1,12 @@
 /** Forms that schedule backups and restore from them. */
 import type { VNode } from "preact";
-import { json } from "../data/api.ts";
+import { json, messageOf } from "../data/api.ts";
 import { save } from "../data/key.ts";
 import type { BackupRestored, BackupStatus } from "../data/types.gen.ts";
-import type { Form } from "../parts/form.ts";
+import type { Form, FormField } from "../parts/form.ts";
 import { Copy } from "../parts/parts.tsx";
 import { backupWords as w } from "../words/backups.ts";
+import { withLabels } from "../words/machines.ts";
 
 const Key = ({ text }: { text: string }): VNode => (
   <>
@@ -23,27 +24,65 @@ function timeOfDay(text: string): string {
   return `${hour.padStart(2, "0")}:${minute}`;
 }
 
-/** Turns backups on, or changes their settings if they are on. */
-export const scheduleForm = (now: BackupStatus): Form => ({
+const replaceField: FormField = { kind: "check", name: "replace", label: w.replace, help: w.replaceHelp };
+
+const withAdvice = (e: unknown): Promise<never> =>
+  Promise.reject(new Error(withLabels(messageOf(e), { "--replace": w.replace, "--take-over": w.takeOver })));
+
+/** Turns backups on, or changes their settings if they are on. With machine access, any location is allowed. */
+export const scheduleForm = (now: BackupStatus, machineAccess: boolean): Form => ({
   action: now.enabled ? w.change : w.turnOn,
   text: (v) => `${now.place === undefined ? w.turnsOn : w.changes} ${v.number("keep") > 0 && v.number("keep") < now.keep ? w.expires(v.number("keep")) : ""}`,
   fields: [
-    { kind: "text", name: "place", label: w.place, help: w.placeHelp, placeholder: "/mnt/backup/mica", initial: now.place ?? "" },
+    {
+      kind: "text", name: "place", placeholder: "/mnt/backup/mica", initial: now.place ?? "",
+      label: machineAccess ? w.anyPlace : w.place,
+      help: machineAccess ? w.anyPlaceHelp : w.placeHelp,
+    },
     {
       kind: "select", name: "hours", label: w.hours, initial: String(now.hours || 24),
       choices: [24, 12, 8, 6, 4, 3, 2, 1].map((hours) => ({ value: String(hours), label: w.every(hours) })),
     },
     { kind: "text", name: "at", label: w.at, initial: now.at || "03:00" },
     { kind: "number", name: "keep", label: w.keep, min: 1, max: 1000, initial: now.keep || 7 },
+    { ...replaceField, when: (v) => machineAccess && now.place !== undefined && !v.changed("place") },
+    { kind: "check", name: "takeOver", label: w.takeOver, help: w.takeOverHelp, when: () => machineAccess },
   ],
   run: async (v, work) => {
     const place = v.text("place"), settings = { hours: v.number("hours"), at: timeOfDay(v.text("at")), keep: v.number("keep") };
     work.progress(w.checking);
+    if (machineAccess) {
+      const request = { ...settings, place, replace: v.checked("replace"), take_over: v.checked("takeOver") };
+      const { new_key: key } = await json<{ new_key?: string }>("operator/backups", "PUT", request).catch(withAdvice);
+      if (key !== undefined) work.show(<Key text={key} />);
+      return;
+    }
+
     // An empty place keeps the present location, which may be a bucket.
     const { key } = await json<{ key: string }>("operator/backups/schedule", "PUT", { ...settings, place: place === now.place ? "" : place });
     if (key !== "") work.show(<Key text={key} />);
   },
 });
+
+export const copyForm = (now: BackupStatus): Form => ({
+  action: w.keepCopy,
+  text: w.keepsCopy,
+  fields: [
+    { kind: "text", name: "place", label: w.anyPlace, help: w.anyPlaceHelp, placeholder: "/mnt/offsite/mica", initial: now.copy?.place ?? "" },
+    { ...replaceField, when: (v) => now.copy !== undefined && !v.changed("place") },
+  ],
+  run: (v, work) => {
+    work.progress(w.copying);
+    return json("operator/backups/copy", "PUT", { place: v.text("place"), replace: v.checked("replace") }).catch(withAdvice);
+  },
+});
+
+export const endCopyForm: Form = {
+  action: w.endCopy,
+  text: w.endsCopy,
+  danger: true,
+  run: () => json("operator/backups/copy", "DELETE"),
+};
 
 export const turnOffForm: Form = {
   action: w.turnOff,

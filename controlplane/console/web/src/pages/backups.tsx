@@ -6,10 +6,12 @@ import { useBackups } from "../data/backups.ts";
 import { cloud, useCloud } from "../data/cloud.ts";
 import { sh } from "../data/shell.ts";
 import type { Backup, BackupStatus, BackupVerified } from "../data/types.gen.ts";
-import { scheduleForm, turnOffForm } from "../forms/backups.tsx";
+import { copyForm, endCopyForm, scheduleForm, turnOffForm } from "../forms/backups.tsx";
 import { When } from "../parts/cells.tsx";
 import { openForm } from "../parts/form.ts";
+import { MachineAccessNotice, hasMachineAccess, openMachineForm } from "../parts/machine-access.tsx";
 import { Condition } from "../parts/mark.tsx";
+import { Menu } from "../parts/menu.tsx";
 import { Command, Part, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { useSorted } from "../parts/sorted.tsx";
 import { count, moment, since } from "../words.ts";
@@ -17,6 +19,8 @@ import { backupWords as w, mebibytes } from "../words/backups.ts";
 
 /** Runs long work outside a dialog. It shows `text` until the work returns its result. */
 type Run = (text: string, work: () => Promise<string>) => void;
+
+const openSchedule = (state: BackupStatus): void => void hasMachineAccess().then((has) => openForm(scheduleForm(state, has)));
 
 async function backUpNow(): Promise<string> {
   const b = await json<Backup>("operator/backups/now", "POST");
@@ -101,9 +105,15 @@ function Configured({ state, failure }: { state: BackupStatus; failure: unknown 
       <div class="head">
         <h1>{w.title}</h1><Health of={state} stale={failure !== null} />
         <span class="push row wrap">
-          {state.enabled && <button class="btn" disabled={busy} onClick={() => run(w.backingUp, backUpNow)}>{w.now}</button>}
-          <button class="btn" onClick={() => openForm(scheduleForm(state))}>{state.enabled ? w.change : w.turnOn}…</button>
-          {state.enabled && <button class="btn danger" onClick={() => openForm(turnOffForm)}>{w.turnOff}…</button>}
+          <Menu label={w.more} text={w.more} items={[
+            state.enabled && { name: `${w.change}…`, run: () => openSchedule(state) },
+            { name: `${w.keepCopy}…`, run: () => openMachineForm(copyForm(state)) },
+            state.copy !== undefined && { name: `${w.endCopy}…`, danger: true, run: () => openForm(endCopyForm) },
+            state.enabled && { name: `${w.turnOff}…`, danger: true, run: () => openForm(turnOffForm) },
+          ]} />
+          {state.enabled
+            ? <button class="btn main" disabled={busy} onClick={() => run(w.backingUp, backUpNow)}>{w.now}</button>
+            : <button class="btn main" onClick={() => openSchedule(state)}>{w.turnOn}…</button>}
         </span>
       </div>
       <div class="stack">
@@ -131,9 +141,10 @@ export function Backups(): VNode {
       {state !== undefined && (
         <div class="empty">
           <h2>{w.never}</h2><p>{w.about}</p>
-          <button class="btn main" onClick={() => openForm(scheduleForm(state))}>{w.turnOn}…</button>
+          <button class="btn main" onClick={() => openSchedule(state)}>{w.turnOn}…</button>
         </div>
       )}
+      <MachineAccessNotice what={w.needsAccess} />
     </>
   );
 }

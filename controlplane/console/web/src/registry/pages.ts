@@ -7,6 +7,7 @@ import { fileSystems } from "./file-systems.ts";
 import { hosts, replication } from "./hosts.ts";
 import { imageBuilder } from "./image-builder.ts";
 import { inspector } from "./inspector.ts";
+import { machines, pools } from "./machines.ts";
 import { organization } from "./organization.ts";
 import { page, type Page } from "./page.ts";
 import { problems } from "./problems.ts";
@@ -75,6 +76,7 @@ export const pages: readonly Page[] = [
     view: async () => (await import("../pages/spot-requests.tsx")).SpotRequests,
   }),
 
+  pools,
   page({
     title: "Volumes", addresses: ["/storage"], group: "Storage", keys: "gv",
     keywords: "ebs disk storage attach resize", finds: ["volumes"], command: "DescribeVolumes",
@@ -412,6 +414,8 @@ export const pages: readonly Page[] = [
     keywords: "sign out browser",
     view: async () => (await import("../pages/account.tsx")).Sessions,
   }),
+
+  ...machines,
 
   page({
     title: "More", addresses: ["/more"],

@@ -11,14 +11,16 @@ export const maintenanceWords = {
   stops: (erases: boolean) => (erases ? "will be stopped, and its instance store erased" : "will be stopped"),
   unprotected: "will not be recoverable after its migration, until a new replica is complete",
   title: "Maintenance and upgrades",
-  none: "Nothing has run in the last seven days. To upgrade Mica, run “mica cluster upgrade --to PACKAGE” on a server.",
+  tabs: { label: "Maintenance", hosts: "Maintain hosts", upgrade: "Upgrade", selfTest: "Self-test" },
+  about: "Maintenance empties one host at a time, runs its hook, reboots it if you ask for that, and returns it to service. " +
+    "None has run in the last seven days.",
+  waitingForServer: "Waiting for the server, which may be restarting. The job continues.",
   maintain: "Maintain hosts",
   hosts: "Hosts",
   all: "All hosts, one at a time",
   reboot: "Reboot after the hook",
   allowStop: "Stop and restart instances that cannot migrate",
   notice: "Notice before a stop, in minutes",
-  planning: "Planning…",
   runs: (hook: string) => `It runs ${hook}.`,
   blocked: (why: string) => `Blocked: ${why}.`,
   job: (kind: string, subject: string) => `${jobKinds[kind] ?? "Maintenance"} of ${subject}`,
@@ -28,5 +30,5 @@ export const maintenanceWords = {
   cancels: (again: boolean) => again
     ? "The job ends now. A host in maintenance stays cordoned, and a package that is being installed is rolled back."
     : "If the current machine is half done, the job finishes it first. It leaves the other machines as they are.",
-  columns: { started: "Started", job: "Job", state: "State" },
+  cancelsSelfTest: "The remaining checks are skipped, and the test's guests are deleted.",
 };
