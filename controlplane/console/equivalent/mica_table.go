@@ -177,7 +177,6 @@ var operatorRoutes = map[string]recipe{
 	"GET ceph":               plain("storage ceph status"),
 	"POST ceph":              one(changeCeph),
 
-	"GET jobs":                          plain("cluster job list"),
 	"GET upgrade":                       plain("cluster upgrade"),
 	"POST upgrade":                      one(func(input) *command { return mica("cluster upgrade").set("finish", true) }),
 	"POST upgrade/package":              preparation,

@@ -32,8 +32,10 @@ func TestConsoleMaintenance(t *testing.T) {
 	b.Inspect("dialog drain with a stop")
 	b.Click("Cancel")
 
+	b.open("Maintenance")
 	b.Click("Maintain hosts…")
 	b.Sees("Blocked: 1 instance cannot migrate")
+	b.lacks("--allow-stop")
 	b.Refused("nothing was changed")
 
 	b.Click("Maintain hosts…")

@@ -1573,6 +1573,235 @@ export interface AdvisoryFeed {
   readonly "problem"?: string;
 }
 
+export interface Pool {
+  readonly "host": string;
+  readonly "host_name": string;
+  readonly "name": string;
+  readonly "path"?: string;
+  readonly "types": ReadonlyArray<string> | null;
+  readonly "size_mib": number;
+  readonly "free_mib": number;
+  readonly "growth_mib": number;
+  readonly "volumes": ReadonlyArray<string> | null;
+  readonly "problem"?: string;
+}
+
+export interface HostVolume {
+  readonly "name"?: string;
+  readonly "account": string;
+  readonly "device"?: string;
+  readonly "size_gib": number;
+  readonly "volume": string;
+  readonly "host": string;
+  readonly "host_name"?: string;
+  readonly "from"?: string;
+  readonly "problem"?: string;
+  readonly "pool": string;
+  readonly "to_pool"?: string;
+  readonly "percent"?: number;
+  readonly "pool_failure"?: string;
+  readonly "file_system"?: string;
+}
+
+export interface VolumePlace {
+  readonly "volume": string;
+  readonly "host": string;
+  readonly "host_name"?: string;
+  readonly "from"?: string;
+  readonly "problem"?: string;
+  readonly "pool": string;
+  readonly "to_pool"?: string;
+  readonly "percent"?: number;
+  readonly "pool_failure"?: string;
+  readonly "file_system"?: string;
+}
+
+export interface PoolChange {
+  readonly "host": string;
+  readonly "path"?: string;
+  readonly "types"?: ReadonlyArray<string>;
+  readonly "on_default_disk"?: boolean;
+}
+
+export interface CephChange {
+  readonly "host"?: string;
+  readonly "add"?: boolean;
+  readonly "new_disk"?: string;
+  readonly "remove"?: boolean;
+  readonly "old_disk"?: string;
+  readonly "lost"?: boolean;
+  readonly "all"?: boolean;
+  readonly "rotate_keys"?: boolean;
+  readonly "accept"?: string;
+}
+
+export interface CephPreview {
+  readonly "erases"?: string;
+  readonly "contents"?: ReadonlyArray<string>;
+  readonly "steps"?: ReadonlyArray<string>;
+  readonly "notes"?: ReadonlyArray<string>;
+  readonly "digest": string;
+  readonly "generation": number;
+}
+
+export interface Upgrade {
+  readonly "InForce": number;
+  readonly "Known": number;
+  readonly "Waits": ReadonlyArray<string> | null;
+  readonly "Finishes": string;
+  readonly "Servers": ReadonlyArray<Server> | null;
+  readonly "Hosts": ReadonlyArray<{
+    readonly "ID": string;
+    readonly "Name": string;
+    readonly "Version": string;
+  }> | null;
+}
+
+export interface UpgradePlan {
+  readonly "version": string;
+  readonly "backup"?: string;
+  readonly "machines": ReadonlyArray<{
+    readonly "from"?: string;
+    readonly "notes"?: ReadonlyArray<string>;
+    readonly "obstacles"?: ReadonlyArray<string>;
+    readonly "name": string;
+    readonly "host"?: string;
+    readonly "server"?: string;
+    readonly "digest"?: string;
+  }> | null;
+}
+
+export interface UpgradePackage {
+  readonly "digest": string;
+  readonly "version": string;
+  readonly "arch": string;
+}
+
+export interface SelfTest {
+  readonly "id": string;
+  readonly "state": string;
+  readonly "progress"?: string;
+  readonly "cleaning"?: boolean;
+  readonly "error"?: string;
+  readonly "release": string;
+  readonly "created": string;
+  readonly "hosts": ReadonlyArray<{
+    readonly "id"?: string;
+    readonly "name": string;
+    readonly "hardware"?: {
+      readonly "machine"?: string;
+      readonly "processor": string;
+      readonly "cpus": number;
+      readonly "memory_mib": number;
+      readonly "accel": string;
+      readonly "disks"?: ReadonlyArray<string>;
+      readonly "nics"?: ReadonlyArray<string>;
+      readonly "system": string;
+      readonly "kernel": string;
+      readonly "hypervisor"?: string;
+      readonly "confinement": string;
+    };
+  }> | null;
+  readonly "results": ReadonlyArray<{
+    readonly "check": string;
+    readonly "hosts": ReadonlyArray<number> | null;
+    readonly "status"?: string;
+    readonly "doing"?: string;
+    readonly "detail"?: string;
+    readonly "figures"?: ReadonlyArray<{
+      readonly "name": string;
+      readonly "value": number;
+      readonly "unit": string;
+    }>;
+  }> | null;
+}
+
+export interface CloudSetting {
+  readonly "name": string;
+  readonly "value": string;
+  readonly "allowed_values": ReadonlyArray<string> | null;
+  readonly "description": string;
+}
+
+export interface ImportSource {
+  readonly "address": string;
+  readonly "host_key"?: string;
+  readonly "v2v"?: boolean;
+  readonly "region"?: string;
+}
+
+export interface ImportKeys {
+  readonly "server_key": string;
+  readonly "host_key": string;
+  readonly "fingerprint": string;
+}
+
+export interface ImportRequest {
+  readonly "machines"?: ReadonlyArray<string>;
+  readonly "name"?: string;
+  readonly "type"?: string;
+  readonly "volume_type"?: string;
+  readonly "networks"?: Readonly<Record<string, string>>;
+  readonly "skip_disks"?: ReadonlyArray<string>;
+  readonly "new_macs"?: boolean;
+  readonly "address": string;
+  readonly "host_key"?: string;
+  readonly "v2v"?: boolean;
+  readonly "region"?: string;
+}
+
+export interface ImportPlan {
+  readonly "text": string;
+  readonly "obstacle"?: string;
+}
+
+export interface ImportRun {
+  readonly "id": string;
+  readonly "request": ImportRequest;
+  readonly "created": string;
+  readonly "state": string;
+  readonly "job"?: string;
+  readonly "output"?: string;
+  readonly "error"?: string;
+}
+
+export interface SourceMachine {
+  readonly "Source": string;
+  readonly "Machine"?: {
+    readonly "Name": string;
+    readonly "Arch": string;
+    readonly "CPUs": number;
+    readonly "MemoryMiB": number;
+    readonly "UUID"?: string;
+    readonly "Windows": boolean;
+    readonly "Watchdog": boolean;
+    readonly "UEFI": boolean;
+    readonly "SecureBoot": boolean;
+    readonly "TPM": boolean;
+    readonly "Variables"?: SourceDisk;
+    readonly "Disks": ReadonlyArray<SourceDisk> | null;
+    readonly "Interfaces": ReadonlyArray<{
+      readonly "MAC": string;
+      readonly "Model": string;
+      readonly "Bridge": string;
+    }> | null;
+    readonly "Lost": ReadonlyArray<string> | null;
+  };
+  readonly "InstanceId"?: string;
+  readonly "Error"?: string;
+}
+
+export interface SourceDisk {
+  readonly "Name": string;
+  readonly "Bus": string;
+  readonly "Path": string;
+  readonly "Pool"?: string;
+  readonly "Format": string;
+  readonly "Bytes": number;
+  readonly "Backing"?: SourceDisk;
+  readonly "Problem"?: string;
+}
+
 export interface NewAccount {
   readonly "name": string;
   readonly "id"?: string;
@@ -2057,6 +2286,7 @@ export interface Session {
   readonly "ends": string;
   readonly "regions": ReadonlyArray<string> | null;
   readonly "operator": boolean;
+  readonly "machine_access"?: boolean;
   readonly "account_name"?: string;
   readonly "person"?: string;
   readonly "teaches"?: ReadonlyArray<string>;

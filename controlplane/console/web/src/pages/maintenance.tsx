@@ -9,7 +9,6 @@ import { hostChoices } from "../forms/pools.tsx";
 import { Finding } from "../parts/findings.tsx";
 import { confirm, openForm, type Form, type Values } from "../parts/form.ts";
 import { Loading, Nothing } from "../parts/layout.tsx";
-import { Part } from "../parts/parts.tsx";
 import { words } from "../words.ts";
 import { withLabels } from "../words/machines.ts";
 import { maintenanceWords as w } from "../words/maintenance.ts";
@@ -112,13 +111,4 @@ export function MaintenancePage(): VNode {
       {shown !== undefined && shown.length > 0 && <div class="stack">{shown.map((j) => <JobPanel key={j.id} j={j} />)}</div>}
     </>
   );
-}
-
-const shownJobs = 5;
-
-/** The newest jobs of all kinds, for other pages. */
-export function Maintenance(): VNode | null {
-  const [jobs] = useOperatorJobs();
-  if (jobs === undefined || jobs.length === 0) return null;
-  return <Part title={w.title}>{jobs.slice(0, shownJobs).map((j) => <JobPanel key={j.id} j={j} />)}</Part>;
 }

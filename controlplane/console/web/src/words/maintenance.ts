@@ -10,7 +10,6 @@ export const maintenanceWords = {
   noPlan: "The leader runs an older version, which has no preview. Every instance that cannot migrate will be stopped.",
   stops: (erases: boolean) => (erases ? "will be stopped, and its instance store erased" : "will be stopped"),
   unprotected: "will not be recoverable after its migration, until a new replica is complete",
-  title: "Maintenance and upgrades",
   tabs: { label: "Maintenance", hosts: "Maintain hosts", upgrade: "Upgrade", selfTest: "Self-test" },
   about: "Maintenance empties one host at a time, runs its hook, reboots it if you ask for that, and returns it to service. " +
     "None has run in the last seven days.",
