@@ -9,6 +9,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/selftest"
 	"github.com/micacloud/mica/internal/test/guestimg"
 	"github.com/micacloud/mica/internal/test/require"
@@ -73,6 +74,33 @@ func TestConsoleMachineAccessAndSettings(t *testing.T) {
 	o.Sees("Every session of the operator")
 }
 
+// TestConsoleConfirmsAnErasure replaces the server's preview, because simulated hosts have no disks. The lab tests Ceph itself.
+func TestConsoleConfirmsAnErasure(t *testing.T) {
+	testkit.Long(t, testkit.GroupConsole)
+	o := linkOwner(t, Start(t, Options{Sim: true}))
+	o.Do(chromedp.Evaluate(`{
+		const real = fetch;
+		window.accepted = [];
+		window.fetch = async (url, init) => {
+			if (!url.endsWith("operator/ceph") || init.method !== "POST") return real(url, init);
+			const change = JSON.parse(init.body);
+			if (change.accept) accepted.push(change.new_disk + " " + change.accept);
+			return Response.json({erases: change.new_disk, contents: ["a file system"], digest: "seen"});
+		};
+	}; 0`, nil))
+
+	o.open("Ceph")
+	o.Click("Set up Ceph…")
+	o.Submit("Device", "/dev/sdb")
+	o.Sees("a file system")
+	if refusal := o.send([]string{"Type /dev/sdb", "/dev/sda"}); !strings.Contains(refusal, "Nothing was changed") {
+		t.Fatalf("another disk's name is answered with %q", refusal)
+	}
+	o.Submit("Type /dev/sdb", "/dev/sdb")
+
+	o.until("only the confirmed change", `() => accepted.join() === "/dev/sdb seen"`)
+}
+
 // TestConsoleSelfTest has simulated hosts, whose checks are all skipped. TestSelfTest has the real checks.
 func TestConsoleSelfTest(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
@@ -135,6 +163,20 @@ func TestConsoleAddsPoolsAndBackups(t *testing.T) {
 	o.ClickInRow("bulk on", "Change…")
 	o.Submit("sc1", "on")
 	o.Sees("sc1, st1")
+
+	// A pool with a volume cannot be removed.
+	move := func(pool string) {
+		o.Click("Move a volume…")
+		o.Submit("Volume", volume, "Destination", "Pool "+pool)
+		testkit.Wait(t, patience, "the move to "+pool, func() bool {
+			place := askAdmin[adminapi.VolumePlace](o, "/v1/volumes/"+volume+"/move")
+			return place.Pool == pool && place.ToPool == ""
+		})
+	}
+	move("bulk")
+	o.ClickInRow("bulk on", "Remove…")
+	o.Refused("still has 1 volume")
+	move("default")
 	o.ClickInRow("bulk on", "Remove…")
 	o.Submit()
 	o.until("the pool to go", `() => !document.querySelector("#page").innerText.includes("bulk on")`)

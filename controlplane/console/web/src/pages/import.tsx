@@ -23,6 +23,17 @@ type ImportJob = AccountJob & { readonly region: string };
 const isReady = (m: SourceMachine): boolean => m.Error === undefined && m.InstanceId === undefined;
 const isActive = (run: ImportRun): boolean => run.state === "waiting" || run.state === "running";
 
+/** Adds the instances that were imported after the source was read. */
+function withResults(listing: Listing, runs: readonly ImportRun[], jobs: readonly ImportJob[]): Listing {
+  const done = runs.filter((run) => run.state === "succeeded" && run.request.address === listing.source.address);
+  const machines = listing.machines.map((m) => {
+    const run = done.find(({ request }) => (request.machines?.[0] ?? request.address) === m.Source);
+    const id = jobs.find((job) => job.JobId === run?.job)?.Result ?? "";
+    return (cloud.instances.get(id)?.state ?? "terminated") === "terminated" ? m : { ...m, InstanceId: id };
+  });
+  return { ...listing, machines };
+}
+
 function MachineState({ m }: { m: SourceMachine }): VNode {
   if (m.InstanceId !== undefined) return <span class="row wrap"><Condition is="running">{w.imported}</Condition>{instance(m.InstanceId)}</span>;
   return m.Error === undefined ? <Condition is="stopped">{w.ready}</Condition> : explained("failed", w.notReady, m.Error);
@@ -119,9 +130,10 @@ async function loadImports(): Promise<{ runs: ImportRun[]; jobs: ImportJob[] }> 
 
 export function ImportPage(): VNode {
   const c = useCloud();
-  const [listing, setListing] = useState<Listing | null>(null);
+  const [listed, setListing] = useState<Listing | null>(null);
   const [now, failure] = useLoaded(loadImports, [c.refreshed], { keep: true, pause: (all) => (all?.runs.some(isActive) === false ? 5000 : 1000) });
   const { runs = [], jobs = [] } = now ?? {};
+  const listing = listed && withResults(listed, runs, jobs);
   const foreign = jobs.filter((job) => job.State === "running" && !runs.some((run) => run.job === job.JobId));
   const none = runs.length + foreign.length === 0;
 

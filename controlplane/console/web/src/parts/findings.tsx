@@ -3,7 +3,7 @@ import type { ComponentChildren, VNode } from "preact";
 import { Mark } from "./mark.tsx";
 
 export const Finding = ({ is, children }: { is: "warn" | "failed" | "done"; children: ComponentChildren }): VNode => (
-  <div class="finding"><Mark is={is} /><div>{children}</div></div>
+  <div class="plan-line"><Mark is={is} /><div>{children}</div></div>
 );
 
 /** Makes a sentence of one of the server's clauses. */
