@@ -1,11 +1,11 @@
 /** The replicas of all accounts' instances and file systems, and the peer copies. */
 import { Clock, LifeBuoy, Repeat, ShieldCheck } from "lucide";
 import type { VNode } from "preact";
+import { useState } from "preact/hooks";
 import { json } from "../data/api.ts";
-import { cloud, useCloud } from "../data/cloud.ts";
+import { cloud } from "../data/cloud.ts";
 import { accountName } from "../data/fleet-search.ts";
 import { fleetLink, useFleet } from "../data/fleet.ts";
-import { useLoaded } from "../data/hooks.ts";
 import { hostLink } from "../data/hosts.ts";
 import type { ReplicaStatus, Replication } from "../data/types.gen.ts";
 import { failoverForm } from "../forms/failover.tsx";
@@ -22,7 +22,6 @@ import { failoverWords } from "../words/host-pages.ts";
 import { interval, replicationWords as w } from "../words/replication.ts";
 import { PeerCopyList } from "./peer-copies.tsx";
 
-const load = (): Promise<Replication> => json("operator/replication");
 const replicasOf = (r: Replication): ReplicaStatus[] => [...r.instances ?? [], ...r.file_systems ?? []];
 
 /** The time of the oldest write that a replica lacks. It is undefined without a replica, and for a replica that has all writes. */
@@ -30,7 +29,7 @@ const lagsSince = (s: ReplicaStatus): string | undefined => (s.current === true 
 
 function stateOf(s: ReplicaStatus): VNode {
   if (s.copying === true) return explained("moving", w.states.copying(s.percent ?? 0), s.problem);
-  if (s.recoverable_to === undefined) return explained("failed", w.states.none, s.problem);
+  if (s.recoverable_to === undefined) return explained(s.late === true || s.stuck === true ? "failed" : "pending", w.states.none, s.problem);
   if (s.late === true) return explained("failed", w.states.late, s.problem);
   return explained("running", s.current === true ? w.states.current : w.states.ready, s.problem);
 }
@@ -93,16 +92,24 @@ function Summary({ of }: { of: Replication }): VNode {
 }
 
 export function ReplicationPage(): VNode {
-  const { hostsKnown } = useFleet();
-  const [settings, failure] = useLoaded(load, [useCloud().refreshed], { keep: true, pause: () => 5000 });
+  const { hostsKnown, operatorFailure } = useFleet();
+  const [settings, setSettings] = useState<Replication>();
+
+  // One answer fills the tiles and the list, so that they agree.
+  const load = async (): Promise<Row[]> => {
+    const answer = await json<Replication>("operator/replication");
+    setSettings(answer);
+    return replicasOf(answer).map(rowOf);
+  };
+
   return (
     <>
       <Head>
         {settings !== undefined && <button class="btn main push" onClick={() => openForm(replicationForm(settings))}>{w.settings}…</button>}
       </Head>
-      <ErrorMessage of={failure} />
-      {settings === undefined ? failure === null && <Loading /> : <Summary of={settings} />}
-      {hostsKnown && <List global polled title={w.replicas} none={w.none} columns={columns} load={async () => replicasOf(await load()).map(rowOf)} />}
+      <ErrorMessage of={operatorFailure} />
+      {settings !== undefined && <Summary of={settings} />}
+      {hostsKnown ? <List global polled title={w.replicas} none={w.none} columns={columns} load={load} /> : <Loading />}
       <PeerCopyList />
     </>
   );

@@ -21,7 +21,7 @@ export const hostPageWords = {
   ofCPUs: (n: number) => `of ${plural(n, "CPU")}`,
   unmeasured: "not measured",
   memory: "Memory allocated",
-  of: (total: string) => `of ${total}`,
+  of: (total: string) => `of ${total}`.replaceAll(" ", "\u00a0"), // it wraps as a whole
   inUse: (share: string) => `${share} of all memory in use`,
   disk: "Disk",
   traffic: (rate: string) => `${rate} read and written`,
@@ -125,7 +125,7 @@ export const failoverWords = {
   scopes: { replicated: "Everything that is replicated", all: "Also what has only a snapshot or a backup", chosen: "Only what I choose" },
   chosen: "Instances and file systems",
   off: "The machine is off",
-  offHelp: "Check this at the machine. If it is only cut off from the network, its guests would run twice.",
+  offHelp: "Make sure of this first. If the machine is only cut off from the network, its guests would run twice.",
   confirmOff: "Nothing was changed, because Mica cannot tell that the guests have stopped. Make sure that the machine is off, and confirm it.",
   returning: (n: number) => `${plural(n, "item")} will fail over`,
   staying: (n: number) => `${plural(n, "item")} will stay on the host`,
