@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"net/http"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/backup"
@@ -133,10 +134,15 @@ func (a *API) summarizeHosts(v store.View, out *Overview) {
 	out.HostCount, out.Capacity = len(out.Hosts), total.result()
 
 	slices.SortFunc(out.Hosts, func(x, y HostSummary) int {
-		// A shorter name comes first, so that h2 precedes h10.
-		return cmp.Or(x.rank()-y.rank(), len(x.Name)-len(y.Name), cmp.Compare(x.Name, y.Name))
+		return cmp.Or(x.rank()-y.rank(), compareNumbered(x.Name, y.Name))
 	})
 	out.Hosts = out.Hosts[:min(len(out.Hosts), overviewHosts)]
+}
+
+// compareNumbered orders names alphabetically, but h2 before h10.
+func compareNumbered(a, b string) int {
+	const digits = "0123456789"
+	return cmp.Or(cmp.Compare(strings.TrimRight(a, digits), strings.TrimRight(b, digits)), len(a)-len(b), cmp.Compare(a, b))
 }
 
 func capacityOf(h *HostView, policy scheduler.Policy) Capacity {

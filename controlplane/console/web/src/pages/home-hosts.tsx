@@ -33,7 +33,7 @@ export function CapacityTiles({ of }: { of: Overview }): VNode {
   return (
     <div class="tiles">
       <Tile title={w.cpu} icon={Cpu} {...cpu} note={w.vcpus(c.vcpus, c.cpus)} />
-      <AmountTile title={w.memory} icon={MemoryStick} used={c.used_memory_mib} all={c.memory_mib} />
+      <AmountTile title={w.memoryAllocated} icon={MemoryStick} used={c.used_memory_mib} all={c.memory_mib} />
       <AmountTile title={w.storage} icon={HardDrive} used={c.used_disk_mib} all={c.disk_mib} />
       <Tile title={w.protection} icon={ShieldCheck} value={count(safe)} unit={w.protectedOf(instances)} share={shareOf(safe, instances)} fullIsGood
         note={<a href="/backups">{backupNote(of)}</a>} />

@@ -8,7 +8,7 @@ import { homeWords as w } from "../words/home.ts";
 /** More lines could not be told apart. */
 const mostLines = 5;
 
-const metrics = [[w.cpu, "CPUUtilization"], [w.memory, "MemoryUtilization"]] as const;
+const metrics = [[w.cpu, "CPUUtilization"], [w.memoryUsed, "MemoryUtilization"]] as const;
 
 /** Shows the first hosts of one region, because a request for metrics covers one region. */
 export function HostsLoad({ hosts }: { hosts: readonly HostSummary[] }): VNode {

@@ -25,6 +25,8 @@ export interface ChartProps {
   readonly top?: number;
 }
 
+/** The charts of a page share their pointer and their zoom. */
+const syncKey = "page";
 const colours = 5;
 const dashes = [[], [6, 3], [2, 3], [8, 3, 2, 3]];
 
@@ -54,7 +56,7 @@ function optionsOf(box: HTMLElement, { lines, shown, top = 0 }: ChartProps): uPl
     // Colour is not the only difference between two lines.
     const dash = (dashes[n % dashes.length] ?? []).map((length) => length * devicePixelRatio);
     const points: uPlot.Series.Points = { show: false, size: 4, fill: stroke, filter: lonePoints };
-    return { stroke, dash, points, width: 1.75, ...(n === 0 && { fill: `${stroke}22` }) };
+    return { stroke, dash, points, width: 1.75, ...(n === 0 && lines.length <= 2 && { fill: `${stroke}22` }) };
   });
 
   return {
@@ -62,12 +64,12 @@ function optionsOf(box: HTMLElement, { lines, shown, top = 0 }: ChartProps): uPl
     height: box.clientHeight,
     padding: [8, 14, 0, 0],
     legend: { show: false },
-    cursor: { y: false, sync: { key: "page" } },
+    cursor: { y: false, sync: { key: syncKey } },
     scales: { y: { range: (_, low, high) => [Math.min(0, low ?? 0), Math.max(top, (high ?? 0) * (high > top ? 1.1 : 1)) || 1] } },
     series: [{}, ...series],
     axes: [
-      { ...axis, size: 24, space: 64, grid: { show: false }, values: (_, ticks) => ticks.map(tickLabel) },
-      { ...axis, size: 60, space: 28, values: (_, ticks) => ticks.map(shown) },
+      { ...axis, size: 24, gap: 8, space: 64, grid: { show: false }, values: (_, ticks) => ticks.map(tickLabel) },
+      { ...axis, size: (_, labels) => 12 + 6.5 * Math.max(0, ...(labels ?? []).map((label) => label.length)), space: 28, values: (_, ticks) => ticks.map(shown) },
     ],
   };
 }
@@ -80,6 +82,10 @@ function lonePoints(plot: uPlot, series: number): number[] {
 }
 
 const dataOf = ({ times, lines }: ChartProps): uPlot.AlignedData => [[...times], ...lines.map((line) => [...line.values])];
+
+function resetZoom(): void {
+  for (const plot of uPlot.sync(syncKey).plots) plot.setData(plot.data);
+}
 
 function Figure({ chart, enlarge }: { chart: ChartProps; enlarge?: () => void }): VNode {
   const { title, times, lines, shown } = chart;
@@ -134,7 +140,7 @@ function Figure({ chart, enlarge }: { chart: ChartProps; enlarge?: () => void })
       <div class="row faint">
         {time === undefined ? summary : dateTime(new Date(time * 1000))}
         <span class="push row">
-          {zoomed && <button class="copy" onClick={() => plot.current?.setData(dataOf(chart))}>{w.resetZoom}</button>}
+          {zoomed && <button class="copy" onClick={resetZoom}>{w.resetZoom}</button>}
           {!zoomed && time !== undefined && w.howToZoom}
           {enlarge !== undefined && <button class="btn square" aria-label={w.enlarge(title)} onClick={enlarge}><Icon of={Maximize2} /></button>}
         </span>

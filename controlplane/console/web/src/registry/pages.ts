@@ -17,7 +17,7 @@ import { stacks } from "./stacks.ts";
 export const pages: readonly Page[] = [
   page({
     title: "Home", addresses: ["/"], group: "Home", phone: true, keys: "gh",
-    keywords: "overview problems warnings capacity", command: "problems",
+    keywords: "overview problems warnings capacity", command: "problems*",
     view: "Home",
   }),
 

@@ -5,7 +5,7 @@ export const problems: readonly Page[] = [
   page({
     title: "Problems", addresses: ["/problems"], group: "Monitoring",
     keywords: "health status warnings failures alerts mute notifications mail webhook",
-    command: "problems",
+    command: "problems*",
     view: async () => (await import("../pages/problems.tsx")).Problems,
   }),
 ];

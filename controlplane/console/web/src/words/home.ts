@@ -16,6 +16,8 @@ export const homeWords = {
   vcpus: (used: number, cpus: number) => `${plural(used, "vCPU")} on ${plural(cpus, "CPU")}`,
   allocated: "vCPUs",
   memory: "Memory",
+  memoryAllocated: "Memory allocated",
+  memoryUsed: "Memory in use",
   free: (amount: string) => `${amount} free`,
   storage: "Storage",
   disk: "Disk",
