@@ -192,11 +192,16 @@ func TestConsoleAddsPoolsAndBackups(t *testing.T) {
 }
 
 // TestConsoleImportsFromProxmox also kills the command during its copy, restarts the server, and resumes.
+// TestImportFromAProxmoxStandIn compares the disks, which needs a real host.
 //
 //testrun:covers controlplane/importrun cmd/mica/cli/machine
 func TestConsoleImportsFromProxmox(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
-	m, p := startForImport(t), newPlainMachine(t, guestimg.Tiny(t))
+	testkit.NeedRoot(t)
+	testkit.NeedProgram(t, "qemu-nbd")
+	m := Start(t, Options{Sim: true})
+	p := &plainMachine{t: t, dir: t.TempDir()}
+	p.sh(`cp "$1" root.qcow2; cp /usr/share/OVMF/OVMF_VARS_4M.fd vars.fd; head -c 3M /dev/urandom > data`, guestimg.Tiny(t))
 	p.sh(`printf %s "$1" > qm; chmod +x qm; ln qm pct; ln qm pvesm`, proxmoxCommands)
 	address, _ := p.serveSSH()
 	host, port, _ := strings.Cut(address, ":")
@@ -233,5 +238,4 @@ func TestConsoleImportsFromProxmox(t *testing.T) {
 	o.Click("Output")
 	o.Sees("Continuing job-")
 	m.importedInstance("web")
-	p.wantDisks(m, "web", "root.qcow2", "data")
 }
