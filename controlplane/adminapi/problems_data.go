@@ -3,14 +3,20 @@ package adminapi
 import (
 	"cmp"
 
+	"github.com/micacloud/mica/controlplane/backup"
 	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/compute/replication"
 	"github.com/micacloud/mica/controlplane/monitor/problem"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-var protectData = problem.Remedy{Label: "Show backups", Command: "mica backup show"}
+// The operator's remedies for data without a copy, depending on whether backups are on.
+var (
+	setUpBackups = problem.Remedy{Label: "Set up backups", Command: "mica backup on PLACE"}
+	backUpNow    = problem.Remedy{Label: "Show backups", Command: "mica backup now"}
+)
 
 var (
 	instanceUnprotected = problem.Define(problem.Kind{
@@ -19,7 +25,7 @@ var (
 		Many: "instances have no backup", List: "/instances",
 		Remedy:   problem.Remedy{Label: "Show instance", Command: "mica show {id}"},
 		Separate: 1,
-		Operator: protectData, OperatorPage: "/backups",
+		Operator: setUpBackups, OperatorPage: "/backups",
 	})
 	volumeUnprotected = problem.Define(problem.Kind{
 		Name: "volume-without-copy", Severity: problem.Warning, Needs: "ec2:DescribeVolumes",
@@ -27,7 +33,7 @@ var (
 		Many:     "volumes have no backup",
 		Remedy:   problem.Remedy{Label: "Show volumes", Command: "mica volume show {id}"},
 		Separate: 1,
-		Operator: protectData, OperatorPage: "/backups",
+		Operator: setUpBackups, OperatorPage: "/backups",
 	})
 	fileSystemUnprotected = problem.Define(problem.Kind{
 		Name: "file-system-without-copy", Severity: problem.Warning, Needs: "elasticfilesystem:DescribeFileSystems",
@@ -35,7 +41,7 @@ var (
 		Many:     "file systems have no backup",
 		Remedy:   problem.Remedy{Label: "Show file systems", Command: "aws efs describe-file-systems --file-system-id {id}"},
 		Separate: 1,
-		Operator: protectData, OperatorPage: "/backups",
+		Operator: setUpBackups, OperatorPage: "/backups",
 	})
 	bucketUnprotected = problem.Define(problem.Kind{
 		Name: "bucket-without-copy", Severity: problem.Warning, Needs: "s3:ListAllMyBuckets",
@@ -43,7 +49,7 @@ var (
 		Many: "buckets have no backup", List: "/buckets",
 		Remedy:   problem.Remedy{Label: "Show bucket", Command: "aws s3 sync s3://{name} {name}"},
 		Separate: 1,
-		Operator: protectData, OperatorPage: "/backups",
+		Operator: setUpBackups, OperatorPage: "/backups",
 	})
 	replicaLate = problem.Define(problem.Kind{
 		Name: "replica-late", Severity: problem.Warning, Needs: "ec2:DescribeInstances",
@@ -63,15 +69,21 @@ var (
 
 // unprotectedData reports what `mica status` counts as lost with some machine. It reads all volumes once for each machine.
 func (a *API) unprotectedData(v store.View, _ problem.Scope) (out []problem.Problem) {
+	backupsAreOn := ptr.Val(backup.Plan(v)).Enabled
 	for _, o := range a.machinesWithData(v) {
 		losesState := o.losesState(v)
 		for _, item := range o.data(v) {
 			if item.Kept || (!item.Lost() && !losesState) {
 				continue
 			}
-			if p, ok := unprotected(v, item); ok {
-				out = append(out, p)
+			p, ok := unprotected(v, item)
+			if !ok {
+				continue
 			}
+			if backupsAreOn {
+				p = p.WithOperatorRemedy(backUpNow)
+			}
+			out = append(out, p)
 		}
 	}
 	return out

@@ -82,7 +82,7 @@ var (
 	})
 	cephUnhealthy = problem.Define(problem.Kind{
 		Name: "ceph-unhealthy", Severity: problem.Warning,
-		Title: "Ceph needs attention", Page: "/hosts",
+		Title: "Ceph needs attention", Page: "/ceph",
 		Many:   "problems of Ceph",
 		Remedy: problem.Remedy{Label: "Show Ceph", Command: "mica storage ceph status"},
 	})

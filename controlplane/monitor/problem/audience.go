@@ -52,8 +52,8 @@ func (c Cloud) forOperator(p Problem) Problem {
 		p.Remedy = Remedy{Label: "Show account", Command: "mica account show " + p.Account}
 	}
 
-	if p.kind.Operator.Label != "" {
-		p.Remedy = p.kind.Operator
+	if p.operator.Label != "" {
+		p.Remedy = p.operator
 		p.Remedy.Command = p.fill(p.Remedy.Command, quote)
 		p.Page = cmp.Or(p.kind.OperatorPage, p.Page)
 	}

@@ -67,7 +67,7 @@ func (k *Kind) Of(owner model.Owned, id, name, cause string) Problem {
 		Kind: k.Name, Severity: k.Severity, Needs: k.Needs,
 		Account: owner.Account, Region: owner.Region, Subject: id,
 		Cause: clip(cause, maxCause), Remedy: k.Remedy,
-		kind: k, name: cmp.Or(name, id),
+		kind: k, operator: k.Operator, name: cmp.Or(name, id),
 	}
 	p.Title = p.fill(k.Title, func(text string) string { return clip(text, maxName) })
 	p.Page = p.fill(k.Page, escape)
@@ -81,6 +81,12 @@ func (k *Kind) OfMachine(id, name, cause string) Problem { return k.Of(model.Own
 // From returns the problem with the time at which it began.
 func (p Problem) From(since time.Time) Problem {
 	p.Since = since
+	return p
+}
+
+// WithOperatorRemedy returns the problem with another remedy in place of its kind's Operator.
+func (p Problem) WithOperatorRemedy(r Remedy) Problem {
+	p.operator = r
 	return p
 }
 

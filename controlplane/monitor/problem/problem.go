@@ -57,8 +57,9 @@ type Problem struct {
 	// Count is the number of problems that this one summarizes. It is zero for a single problem.
 	Count int `json:"count,omitempty"`
 
-	kind *Kind
-	name string // of the subject, for people
+	kind     *Kind
+	operator Remedy
+	name     string // of the subject, for people
 }
 
 // Remedy is the safest next step. It never destroys data without a preview.
