@@ -153,8 +153,8 @@ func TestConsoleAddsPoolsAndBackups(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	c := &poolCloud{Mica: real(t), t: t}
 	mount := c.mountDisk("hdd", "10g")
-	volume := member(c.must("CreateVolume", "AvailabilityZone", Region+"a", "Size", "1", "VolumeType", "gp3"), "volumeId")
-	c.until("<status>available</status>", "DescribeVolumes", "VolumeId.1", volume)
+	c.WaitState(c.Run("--image-id", c.ImportTiny(), "--instance-type", "t3.nano"), "running")
+	volume := member(c.must("DescribeVolumes"), "volumeId")
 	o := linkOwner(t, c.Mica)
 
 	o.open("Pools")

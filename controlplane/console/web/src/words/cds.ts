@@ -3,7 +3,7 @@
 export const cdWords = {
   insert: "Insert CD",
   iso: "ISO",
-  noISOs: "You have no ISO yet. Upload or import one under Images > AMIs.",
+  noISOs: "You have no ISO yet. Upload or import one under Instances > AMIs.",
   drive: "Drive",
   drivesFull: "Both drives hold a CD. Eject one first.",
   inserting: "Inserting the CD…",
@@ -12,9 +12,9 @@ export const cdWords = {
   ejectCD: "Eject CD",
   ejectText: (device: string, instance: string, deleted: boolean) =>
     `The CD is removed from ${device} of ${instance}, even if the guest is using it. ` +
-    (deleted ? "Its volume is deleted. The ISO stays under Images > AMIs." : "Its volume is kept."),
+    (deleted ? "Its volume is deleted. The ISO stays under Instances > AMIs." : "Its volume is kept."),
   ejecting: "Ejecting the CD…",
-  ejectStuck: (id: string) => `The host has not ejected the CD yet. When it has, delete the volume ${id} under Elastic Block Store > Volumes.`,
+  ejectStuck: (id: string) => `The host has not ejected the CD yet. When it has, delete the volume ${id} under Storage > Volumes.`,
 } as const;
 
 export const hardwareWords = {

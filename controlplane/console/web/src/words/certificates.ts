@@ -25,5 +25,5 @@ export const certificates = {
   notValidated: "Not validated",
   record: "Record name",
   value: "CNAME value",
-  noZone: (name: string) => `You have no public hosted zone for ${name}. Create a public hosted zone under VPC > DNS, or ask the zone's owner to add the record.`,
+  noZone: (name: string) => `You have no public hosted zone for ${name}. Create a public hosted zone under Network > DNS, or ask the zone's owner to add the record.`,
 };

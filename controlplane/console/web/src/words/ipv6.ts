@@ -11,7 +11,7 @@ export const ipv6Words = {
     only: "IPv6 only",
     onlyHelp: "Instances get no IPv4 address, and cannot reach IPv4 destinations.",
     assign: "Assign an IPv6 address on launch",
-    noVpcBlock: "The VPC has no IPv6 block. Add one with Edit under VPC > VPCs.",
+    noVpcBlock: "The VPC has no IPv6 block. Add one with Edit under Network > VPCs.",
     full: "The VPC has no free IPv6 block for another subnet.",
   },
   egress: {

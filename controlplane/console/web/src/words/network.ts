@@ -21,7 +21,7 @@ export const net = {
   vpc: {
     title: "VPCs",
     label: "VPC",
-    none: "No VPCs. Create one under VPC > VPCs.",
+    none: "No VPCs. Create one under Network > VPCs.",
     create: "Create VPC",
     cidrHelp: "From /16 to /28. The suggested block overlaps none of your VPCs, so you can peer them later.",
     zones: "Number of zones",
@@ -48,7 +48,7 @@ export const net = {
   subnet: {
     label: "Subnet",
     many: "Subnets",
-    none: "This VPC has no subnets. Create one under VPC > Subnets.",
+    none: "This VPC has no subnets. Create one under Network > Subnets.",
     create: "Create subnet",
     zone: "Zone",
     cidrHelp: "Leave this empty to use the next free block of the VPC (a /24 if one is free).",
@@ -82,7 +82,7 @@ export const net = {
     destinationHelp: "A CIDR block or a prefix list ID. 0.0.0.0/0 (IPv4) and ::/0 (IPv6) match every address that has no other route.",
     target: "Target",
     targetHelp: "An instance forwards traffic only if its source/destination check is off.",
-    noTargets: "This VPC has no gateway, peering connection or instance. Create a gateway under VPC > Gateways.",
+    noTargets: "This VPC has no gateway, peering connection or instance. Create a gateway under Network > Gateways.",
     replace: "Replace",
     replaceRoute: "Replace route",
     replaced: (destination: string) => `Traffic to ${destination} will go to the new target immediately. This can interrupt connections.`,

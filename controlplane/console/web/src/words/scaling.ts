@@ -106,7 +106,7 @@ export const scaling = {
   fromImage: "An image (creates a launch template)",
   template: (name: string, version: string) => `Launch template ${name}, version ${version}`,
   image: "Image",
-  noImages: "No images. Add one under Images > AMIs.",
+  noImages: "No images. Add one under Instances > AMIs.",
   type: "Instance type",
   key: "Key pair",
   ssh: "Allow SSH (port 22) from any address",

@@ -87,7 +87,7 @@ export const snapshotWords = {
   now: "The current state",
   choice: (name: string) => `Snapshot “${name}”`,
   createImage: "Create image",
-  imageText: (instance: string) => `Creates an image from all volumes of ${instance}. You can launch instances from it, and find it under Images > AMIs.`,
+  imageText: (instance: string) => `Creates an image from all volumes of ${instance}. You can launch instances from it, and find it under Instances > AMIs.`,
   imageNameHelp: "3 to 128 letters, digits, spaces and ( ) [ ] . / - ' @ _",
   description: "Description",
   reboot: "Reboot the instance first",
