@@ -20,10 +20,3 @@ export async function snapshotsOf(region: string, filter: Params = {}): Promise<
     state: s.text("status"), progress: s.text("progress"), reason: s.text("statusMessage"),
   })).sort((a, b) => b.at.getTime() - a.at.getTime());
 }
-
-/** Returns each volume's last finished snapshot, if it failed. `all` is sorted newest first. */
-export function lastFailures(all: readonly Snapshot[]): Snapshot[] {
-  const last = new Map<string, Snapshot>();
-  for (const s of all) if (s.state !== "pending" && !last.has(s.volume)) last.set(s.volume, s);
-  return [...last.values()].filter((s) => s.state === "error");
-}

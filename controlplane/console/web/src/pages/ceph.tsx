@@ -11,9 +11,8 @@ import type { Form } from "../parts/form.ts";
 import { Head } from "../parts/head.tsx";
 import { Loading, Nothing, Panel, Tile } from "../parts/layout.tsx";
 import { MachineAccessNotice, openMachineForm } from "../parts/machine-access.tsx";
-import { Condition, Mark } from "../parts/mark.tsx";
 import { Menu, type MenuItem } from "../parts/menu.tsx";
-import { ErrorMessage, Meter, Part } from "../parts/parts.tsx";
+import { ErrorMessage, Part } from "../parts/parts.tsx";
 import { words } from "../words.ts";
 import { cephWords as w } from "../words/ceph.ts";
 import { mib } from "../words/pools.ts";
@@ -153,24 +152,5 @@ export function CephPage(): VNode {
       )}
       <MachineAccessNotice what={w.needsAccess} />
     </>
-  );
-}
-
-/** A summary for other pages. */
-export function Ceph({ withDisks }: { withDisks: boolean }): VNode {
-  const [s, failure] = useCeph();
-  return (
-    <section class="work">
-      <h2><a href="/ceph">{w.title}</a></h2>
-      <ErrorMessage of={failure} />
-      {s !== undefined && (
-        <>
-          <p class="state"><Mark is={s.health === "HEALTH_OK" && s.problems === undefined ? "done" : "warn"} />{s.health}</p>
-          {notesOf(s)}
-          {s.size_mib > 0 && <><Meter share={s.used_mib / s.size_mib} /><p class="why">{w.raw(s.used_mib, s.size_mib)}</p></>}
-          {withDisks && <Disks all={s.members ?? []} />}
-        </>
-      )}
-    </section>
   );
 }

@@ -172,6 +172,7 @@ export const pages: readonly Page[] = [
     title: "Backup", addresses: ["/backups/{id}"], audience: "operator", parent: "/backups",
     view: async () => (await import("../pages/backup-contents.tsx")).BackupContents,
   }),
+  replication,
   page({
     title: "Instance snapshots", addresses: ["/storage/instance-snapshots"], aliases: ["/storage?instance-snapshots"],
     group: "Backups",
@@ -213,7 +214,6 @@ export const pages: readonly Page[] = [
     keywords: "audit log trail cloudtrail", command: "LookupEvents",
     view: async () => (await import("../pages/account.tsx")).EventHistory,
   }),
-  replication,
 
   page({
     title: "Jobs", addresses: ["/jobs"], group: "Jobs", keys: "gj",

@@ -43,27 +43,6 @@ export const edgeWords = {
   outsideHelp: "Your LAN and the internet see the instance at this address. Its first half changes with your LAN's prefix.",
 };
 
-export const poolWords = {
-  pools: "Storage pools",
-  pool: "Pool",
-  state: "State",
-  space: "Space",
-  types: "Volume types",
-  otherTypes: "all others",
-  path: "Directory",
-  on: (name: string, host: string) => `${name} on ${host}`,
-  free: (free: number, size: number) => `${count(Math.floor(free / 1024))} of ${count(Math.round(size / 1024))} GiB free`,
-  available: "available",
-  unavailable: "not available",
-  full: "nearly full",
-  hostDown: "the host is down",
-  drives: "Drives",
-  drive: "Drive",
-  health: "SMART health",
-  model: "Model",
-  serial: "Serial number",
-};
-
 export const replicaWords = {
   title: "Replica",
   none: "Not recoverable.",
@@ -78,7 +57,6 @@ export const replicaWords = {
 };
 
 export const outlookWords = {
-  title: "If a machine dies now",
   nothing: "Nothing is lost.",
   down: "It is down now, and the other entries still count on its copies.",
   stateOn: (host: string) => `The API stops. Restoring the state from its copy on ${host} needs the key that “mica backup key” prints.`,
@@ -92,21 +70,6 @@ export const outlookWords = {
   hasBackups: "The backups and all snapshots are on its disk.",
   stopped: (what: string) => `Of those, ${what} cannot start.`,
   waiting: (what: string) => `No other host takes ${what}.`,
-  commands: (all: readonly string[]) => `The commands are ${all.map((command) => `“${command}”`).join(", then ")}.`,
-  writes: (age: string) => `The oldest copy that they return to is ${age} old.`,
-  more: (n: number) => `Run mica status for ${plural(n, "more machine")}.`,
-};
-
-export const cephWords = {
-  title: "Ceph",
-  host: "Host",
-  disks: "Disks",
-  monitor: "Monitor",
-  volumes: "Volumes",
-  version: "Version",
-  inCeph: "in Ceph",
-  local: "local",
-  pending: (step: string) => `Pending: ${step}`,
-  raw: (space: string) => `${space}, for all three copies`,
-  mayStop: (host: string, may: boolean) => (may ? `Ceph can do without ${host} now.` : `Do not turn off ${host} yet.`),
+  commands: (all: readonly string[]) => `Run ${all.map((command) => `“${command}”`).join(", then ")}.`,
+  writes: (age: string) => `The oldest copy is ${age} old.`,
 };
