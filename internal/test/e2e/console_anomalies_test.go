@@ -71,7 +71,7 @@ iam.attach_user_policy(UserName="student", PolicyArn="arn:aws:iam::aws:policy/Re
 
 func (o *owner) createBandAlarm(webhook string) {
 	id := o.m.Run("--image-id", o.m.ImportTiny(), "--instance-type", "t3.micro")
-	o.Do(emulation.SetTimezoneOverride("Europe/Berlin"), chromedp.Navigate(o.At("/instances/"+id)))
+	o.Do(emulation.SetTimezoneOverride("Europe/Berlin"), chromedp.Navigate(o.At("/instances/"+id+"/metrics")))
 	o.Click("Create alarm…")
 	o.Set("Condition", "Unusual values")
 	o.Sees("two weeks of history")

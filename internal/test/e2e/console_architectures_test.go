@@ -32,6 +32,6 @@ func TestConsoleWithBothArchitectures(t *testing.T) {
 	o.Sees("--instance-type customg.2cpu-1gib")
 	o.Inspect("launch form with both architectures")
 	o.Click("Launch 1 instance Ctrl ⏎")
-	o.Sees("running:")
+	o.seesState("running")
 	o.wantMembers(o.describeNamed("graviton"), "architecture", "arm64", "instanceType", "customg.2cpu-1gib", "currentInstanceBootMode", "uefi")
 }

@@ -58,7 +58,7 @@ func TestConsoleOutsideIPv6(t *testing.T) {
 	o.open("Cluster")
 	o.Sees("a simulated host has no BGP sessions")
 	o.Inspect("hosts with BGP")
-	o.Do(chromedp.Navigate(o.At("/instances/" + web)))
+	o.Do(chromedp.Navigate(o.At("/instances/" + web + "/network")))
 	o.Sees(outside)
 	o.Inspect("instance with an outside address")
 }

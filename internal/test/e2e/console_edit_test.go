@@ -48,6 +48,7 @@ func TestConsoleEdits(t *testing.T) {
 	b.Click("Save")
 	m.until("<value>a=bc</value>", "DescribeTags")
 
+	b.openTab("Storage")
 	b.Click("Create snapshot")
 	b.Click("Restore as a new volume…")
 	b.Sees("only to instances in its zone") // no instance is preselected for the copy of a root volume

@@ -28,11 +28,13 @@ func TestConsoleWithARealGuest(t *testing.T) {
 	downloads := o.Saves()
 	o.Click("Launch instance")
 	o.Set("Name", "web")
+	o.Set("Other size", "on")
 	o.Set("Instance type", "t2.small") // one vCPU: an emulated guest with several can hang
 	o.Sees("t2.small")
 	o.Launch()
-	o.Sees("running:")
+	o.seesState("running")
 	testkit.Wait(t, patience, "the private key", func() bool { return os.Chmod(filepath.Join(downloads, "web-key.pem"), 0o600) == nil })
+	o.openTab("Storage")
 	o.Click("Add volume…")
 	o.Submit("Name", "data", "Size (GiB)", "1")
 	o.volumeNamed("data", "<status>attached<")
@@ -60,6 +62,7 @@ func TestConsoleWithARealGuest(t *testing.T) {
 	o.Submit("Name", "web2")
 	o.jobEnds("The clone web2 was created")
 	o.Click("Open web2")
+	o.holds(`document.querySelector("h1")?.textContent === "web2"`)
 	if got := o.runOverSSH(downloads, m.instanceNamed("web2"), read); got != "root-now\ndata-now" {
 		t.Errorf("the clone's volumes contain %q", got)
 	}
@@ -74,6 +77,7 @@ func (m *Mica) publicAddress(id string) string {
 // sshCommand returns the command that the open instance's page shows.
 func (o *owner) sshCommand(id string) (command string) {
 	o.t.Helper()
+	o.openTab("Overview")
 	o.Sees("@" + o.m.publicAddress(id))
 	o.Do(chromedp.Evaluate(`[...document.querySelectorAll(".cmd code")].map((e) => e.textContent).find((text) => text.includes("ssh "))`, &command))
 	return command

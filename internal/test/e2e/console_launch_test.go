@@ -28,6 +28,7 @@ func (o *owner) launch() {
 	o.Click("Launch instance")
 	o.Set("tiny", "on")
 	o.Set("Name", "web")
+	o.Set("Other size", "on")
 	o.Set("vCPUs", "3")
 	o.Set("Memory (GiB)", "1.5")
 	o.Set("Key pair", "Paste a public key")
@@ -38,7 +39,7 @@ func (o *owner) launch() {
 	o.lacks(consolePassword)
 	o.Inspect("launch form")
 	o.Click("Launch 1 instance Ctrl ⏎")
-	o.Sees("running:")
+	o.seesState("running")
 
 	web := o.describeNamed("web")
 	o.wantMembers(web, "name", "running", "instanceType", "custom.3cpu-1536mib")
@@ -59,9 +60,11 @@ func (o *owner) connect() {
 	o.t.Helper()
 	o.openInstance("web")
 	o.Sees("@" + member(o.describeNamed("web"), "ipAddress"))
-	o.Sees("This output is read-only.")
 	o.lacks("Port 22 is closed", "not authorized")
 	o.Inspect("instance")
+	o.openTab("Console")
+	o.Sees("This output is read-only.")
+	o.lacks("not authorized")
 	o.Click("Screen")
 	o.Sees("Reconnect")
 	o.lacks("not authorized", "The screen was disconnected")
@@ -74,6 +77,7 @@ func (o *owner) resize() {
 	o.openInstance("web")
 	o.Click("Change size…")
 	o.Sees("web will shut down and start again")
+	o.lacks("Keep this page open")
 	o.Submit("vCPUs", "4", "Memory (GiB)", "3G")
 	o.Sees("Resized to custom.4cpu-3gib")
 	o.Click("Dismiss")
@@ -131,6 +135,7 @@ func (o *owner) launchNumbered(image string) {
 	o.Set("IAM instance profile", "web")
 	o.Set("Name", "web-24")
 	o.Set("Key pair", "No key pair")
+	o.Set("Other size", "on")
 	o.Set("Memory (GiB)", "512 MiB")
 	o.Sees("--instance-type custom.2cpu-512mib")
 	o.Set("More ports to open", "80, http")
@@ -139,7 +144,7 @@ func (o *owner) launchNumbered(image string) {
 	o.Set("User data", "#cloud-config\npacakge_update: true # grün\n")
 	o.Sees("Did you mean package_update?")
 	o.Click("Launch 1 instance Ctrl ⏎")
-	o.Sees("running:")
+	o.seesState("running")
 
 	first := o.describeNamed("web-24")
 	hidden := member(o.m.must("CreateImage", "InstanceId", member(first, "instanceId"), "Name", "a-snapshot", "NoReboot", "true"), "imageId")
@@ -198,7 +203,7 @@ func (o *owner) checkSerialPolicy() {
 	o.SignOut()
 	o.m = &amy
 	o.SignIn()
-	for _, path := range []string{"/screen", ""} {
+	for _, path := range []string{"/screen", "/console"} {
 		o.Do(chromedp.Navigate(page + path))
 		o.Sees("is not authorized to perform: " + action)
 	}

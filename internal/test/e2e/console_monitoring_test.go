@@ -41,6 +41,7 @@ func (o *owner) createAlarm() {
 	const name = "web is busy"
 	url, wait := o.receiveNotifications()
 	o.openInstance("web")
+	o.openTab("Metrics")
 	o.Click("Create alarm…")
 	o.Submit("Metric", "CPU", "Threshold", "90", "Alarm name", name, "Notification", "webhook", "Webhook URL", url)
 

@@ -15,6 +15,7 @@ import (
 func (o *owner) openPort() {
 	o.t.Helper()
 	o.openInstance("web")
+	o.openTab("Network")
 	o.Do(chromedp.SendKeys(`form input[placeholder="Port"]`, "8443\r"))
 	o.Sees("on TCP port 8443")
 	o.Do(chromedp.SendKeys(`[aria-label="Protocol to open"]`, "U"), chromedp.SendKeys(`form input[placeholder="Port"]`, "60000 - 60010\r"))

@@ -65,7 +65,7 @@ func TestConsolePoolsAndDrives(t *testing.T) {
 	changeType()
 	o.Sees("Modification failed")
 	o.Inspect("storage with a failed modification")
-	o.Do(chromedp.Navigate(o.At("/instances/" + c.guest)))
+	o.Do(chromedp.Navigate(o.At("/instances/" + c.guest + "/storage")))
 	o.Sees("Modification failed")
 
 	remount("nr_inodes=1000")

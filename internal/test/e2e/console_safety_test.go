@@ -115,8 +115,10 @@ func (b *Browser) launchWithPastedKey() string {
 	b.Do(chromedp.Evaluate(`document.querySelector("#f-ssh-public-key").select()`, nil))
 	b.Fill("SSH public key", line)
 	b.Click("Launch 1 instance Ctrl ⏎")
+	b.seesState("running")
+	b.openTab("Network")
 	b.Sees("on TCP port 22, in security group launch-web-")
-	b.Sees("running:")
+	b.openTab("Overview")
 	m.until(strings.Fields(line)[1], "DescribeKeyPairs", "IncludePublicKey", "true")
 	return member(m.must("DescribeInstances"), "instanceId")
 }
@@ -129,7 +131,10 @@ func (b *Browser) checkInstancePage(id string) {
 	b.m.CLI("image", "alias", "tiny", "--as", "ubuntu/24.04", "--user", "ubuntu")
 	b.Do(chromedp.Reload())
 	b.Sees("ssh ubuntu@")
+	b.openTab("Console")
 	b.holds(`document.querySelector(".xterm-rows")?.textContent.includes("x".repeat(400) + "end-of-line")`)
+	b.openTab("Network")
+	b.Sees("on TCP port 22")
 	b.lacks("Port 22 is closed")
 	b.Click("Remove")
 	b.Click("Remove rule")
@@ -137,12 +142,13 @@ func (b *Browser) checkInstancePage(id string) {
 
 	b.Click("Test reachability")
 	b.Fill("Source", "half")
-	m.must("CreateTags", "ResourceId.1", id, "Tag.1.Key", "team", "Tag.1.Value", "live-update")
+	m.must("CreateTags", "ResourceId.1", id, "Tag.1.Key", "Name", "Tag.1.Value", "live-update")
 	b.Sees("live-update")
 	b.holds(`document.activeElement.value === "half"`)
+	b.openTab("Storage")
 	b.Click("Add volume…")
 	b.Set("Size (GiB)", "21")
-	m.must("CreateTags", "ResourceId.1", id, "Tag.1.Key", "team", "Tag.1.Value", "second-update")
+	m.must("CreateTags", "ResourceId.1", id, "Tag.1.Key", "Name", "Tag.1.Value", "second-update")
 	b.Sees("second-update")
 	b.holds(`document.querySelector("#form-size").value === "21"`)
 	b.Click("Cancel")
@@ -153,7 +159,7 @@ func (b *Browser) checkInstancePage(id string) {
 	b.fitsPhone()
 	b.Click("Resize volume")
 	b.Sees(", 13 GiB")
-	for button, text := range map[string]string{"Stop…": "web will shut down", "Reboot…": "web will restart"} {
+	for button, text := range map[string]string{"Stop…": "second-update will shut down", "Reboot…": "second-update will restart"} {
 		b.Click(button)
 		b.Sees(text)
 		b.Click("Cancel")
@@ -176,7 +182,7 @@ func (b *Browser) checkFailedSnapshot(id string) {
 	}
 	good, failed := snapshot(), snapshot()
 	b.Do(chromedp.Evaluate(fmt.Sprintf("sessionStorage.failed = %q", failed), nil))
-	for _, path := range []string{"/", "/storage/snapshots", "/instances/" + id} {
+	for _, path := range []string{"/", "/storage/snapshots", "/instances/" + id + "/storage"} {
 		b.Do(chromedp.Navigate(b.At(path)))
 		b.Sees("the repository does not exist")
 		b.lacks("No failures", "Snapshot in progress")
@@ -192,7 +198,7 @@ func (b *Browser) checkSharedGroup(image string) {
 	m := b.m
 	m.t.Helper()
 	id := member(m.must("RunInstances", "ImageId", image, "InstanceType", "t3.nano", "MinCount", "2", "MaxCount", "2"), "instanceId")
-	b.Do(chromedp.Navigate(b.At("/instances/"+id)), chromedp.SendKeys(`form input[placeholder="Port"]`, "5432\r"))
+	b.Do(chromedp.Navigate(b.At("/instances/"+id+"/network")), chromedp.SendKeys(`form input[placeholder="Port"]`, "5432\r"))
 	b.Sees("which 1 other instance uses")
 	if strings.Contains(m.must("DescribeSecurityGroups"), ">5432<") {
 		m.t.Error("the port was opened before the user confirmed")

@@ -17,6 +17,7 @@ func TestConsoleAndCommandChooseTheSameType(t *testing.T) {
 	server, o := serverTerminal(t, m), newOwner(t, m)
 	o.Do(chromedp.Navigate(o.At("/launch?image=" + image + "&region=" + Region)))
 	o.Sees("--image-id " + image)
+	o.Set("Other size", "on")
 	for _, s := range []struct{ name, cpus, memory, want string }{
 		{"odd", "3", "6G", "custom.3cpu-6gib"},
 		{"not-burstable", "1", "512M", "custom.1cpu-512mib"},
@@ -45,6 +46,7 @@ func TestConsoleAndCommandChooseTheSameType(t *testing.T) {
 	server.prints("custom.1cpu-1gib", "launch", uefi, "uefi", "--json")
 	o.Do(chromedp.Navigate(o.At("/launch?image=" + uefi)))
 	o.Sees("--image-id " + uefi)
+	o.Set("Other size", "on")
 	o.Set("vCPUs", "1")
 	o.Sees("--instance-type custom.1cpu-1gib")
 }
@@ -65,6 +67,7 @@ func (o *owner) saveTemplateWithEnter() {
 func (o *owner) checkViewIsNotLatest(name string) {
 	const action = "SendSerialConsoleSSHPublicKey"
 	o.openInstance(name)
+	o.openTab("Console")
 	testkit.Wait(o.t, patience, "the audit event", func() bool {
 		return strings.Contains(o.m.query("Events[].EventName", "cloudtrail", "lookup-events"), action)
 	})

@@ -19,6 +19,7 @@ func (o *owner) volumeNamed(name, text string) string {
 // addDisk adds the volume "data" to web, detaches it, and attaches it again. It also creates and deletes a volume on the Storage page.
 func (o *owner) addDisk() {
 	o.openInstance("web")
+	o.openTab("Storage")
 	o.Click("Add volume…")
 	o.Submit("Name", "data", "Size (GiB)", "2")
 	id := o.volumeNamed("data", "<status>attached<")
@@ -42,6 +43,7 @@ func (o *owner) addDisk() {
 // growDisk enlarges the volume of addDisk.
 func (o *owner) growDisk() {
 	o.openInstance("web")
+	o.openTab("Storage")
 	o.ClickInRow(o.volumeNamed("data", "<size>2<"), "Resize…")
 	o.Submit("New size (GiB)", "5")
 	o.volumeNamed("data", "<size>5<")
@@ -65,6 +67,7 @@ func (o *owner) snapshotInstance() {
 // restoreDisk attaches a copy of one of web's volumes from snapshotInstance's snapshot, and detaches it again.
 func (o *owner) restoreDisk() {
 	o.openInstance("web")
+	o.openTab("Storage")
 	o.ClickInRow("/dev/xvda", "Restore as a new volume…")
 	o.Sees("Zone")
 	o.lacks("the same file system UUID") // the guest could boot from a copy of its root volume, so that is not the default
@@ -93,6 +96,7 @@ func (o *owner) rollBack() {
 	web := o.m.instanceNamed("web")
 	before := o.m.disksOf(web)
 	o.openInstance("web")
+	o.openTab("Snapshots")
 	o.ClickInRow("before upgrade", "Roll back…")
 	o.Sees("since then will be lost")
 	o.Submit()
@@ -103,6 +107,7 @@ func (o *owner) rollBack() {
 		o.t.Errorf("web is %s after the rollback", state)
 	}
 	o.Sees("Roll back…")
+	o.openTab("Storage")
 	o.Sees("Last snapshot")
 	o.lacks("No snapshots")
 	o.Inspect("instance after a rollback")
@@ -166,6 +171,7 @@ func TestConsoleRollbackFailures(t *testing.T) {
 	o.m = m.userDenied("DetachVolume")
 	o.SignIn()
 	o.openInstance("web")
+	o.openTab("Snapshots")
 	o.ClickInRow("before upgrade", "Roll back…")
 	o.Sees("is not authorized to perform: ec2:DetachVolume")
 
@@ -174,6 +180,7 @@ func TestConsoleRollbackFailures(t *testing.T) {
 		`{"Effect":"Allow","Action":"ec2:*","Resource":"*"},{"Effect":"Deny","Action":"ec2:CreateVolume","Resource":"*",`+
 		`"Condition":{"ForAnyValue:StringEquals":{"aws:CalledVia":"jobs.mica"}}}]}`)
 	o.openInstance("web")
+	o.openTab("Snapshots")
 	o.ClickInRow("before upgrade", "Roll back…")
 	o.Submit()
 	o.jobEnds("ec2:CreateVolume")

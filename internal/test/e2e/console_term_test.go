@@ -169,10 +169,11 @@ func (s *schoolTerm) doFirstExercise() {
 	}
 	b.Click("Launch")
 	b.Set("Name", "first")
+	b.Set("Other size", "on")
 	b.Set("Instance type", "t2.small") // one vCPU: an emulated guest with several can hang
 	b.Sees("t2.small")
 	b.Launch()
-	b.Sees("running:")
+	b.seesState("running")
 	s.instance = s.fleetInstance("first").ID
 	s.awaitBoot()
 	check(1, "The check passed.")
@@ -197,6 +198,7 @@ func (s *schoolTerm) visitStudent() {
 	s.openInstance("first")
 	s.Sees("You are in the account of " + termStudent)
 	s.Inspect("page visit")
+	s.openTab("Storage")
 	s.Click("Add volume…")
 	s.Submit("Name", "data", "Size (GiB)", "1")
 	s.loads("/classes/"+termClass, func() { s.Click("Back to the class") })

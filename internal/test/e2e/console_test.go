@@ -38,16 +38,16 @@ func TestConsole(t *testing.T) {
 	b.toggle("Allow SSH (port 22) from any address")
 	saved := b.Saves()
 	b.Launch()
-	b.Sees("running:")
+	b.seesState("running")
 	b.Sees(name)
 	m.knowsKey(saved)
 	var out struct{ Reservations []struct{ Instances []Guest } }
 	m.MustAWS(&out, "ec2", "describe-instances")
 	id := out.Reservations[0].Instances[0].InstanceID
 	m.MustAWS(nil, "ec2", "stop-instances", "--instance-ids", id)
-	b.Sees("stopped:")
+	b.seesState("stopped")
 	b.Click("Start")
-	b.Sees("running:")
+	b.seesState("running")
 	b.opensAPort()
 	b.hasDisks(m, id)
 	b.lists(id)
@@ -160,6 +160,7 @@ func (m *Mica) knowsKey(dir string) {
 // opensAPort checks that a packet is blocked with a reason, and passes after its port is opened.
 func (b *Browser) opensAPort() {
 	b.m.t.Helper()
+	b.openTab("Network")
 	b.Click("Test reachability")
 	try := func() { b.m.t.Helper(); b.Click("Test") }
 	try()
@@ -174,6 +175,7 @@ func (b *Browser) opensAPort() {
 // hasDisks adds a volume and enlarges it.
 func (b *Browser) hasDisks(m *Mica, id string) {
 	b.m.t.Helper()
+	b.openTab("Storage")
 	b.Click("Add volume…")
 	b.Submit()
 	b.Sees("/dev/sdf, 8 GiB")
@@ -247,23 +249,29 @@ func TestConsoleByKeyboard(t *testing.T) {
 	b.Do(chromedp.WaitVisible(".plan .main:enabled"))
 	b.Tab("Name")
 	b.Keys("web\r")
-	b.Sees("running:")
+	b.seesState("running")
 	b.Keys("gi")
 	b.Sees("1 match")
 	b.Keys("j\r")
+	b.seesState("running")
+	b.Tab("Open ports")
+	b.Keys("\r")
 	b.Sees("Inbound rules")
 	b.Tab("Port")
 	b.Keys("8080\r")
 	b.Sees("on TCP port 8080")
 	b.Keys("\t/web\r")
-	b.Sees("Inbound rules")
-	b.Tab("Terminate…")
-	b.Keys("\r")
+	b.Sees("Termination protection")
+	terminate := func() {
+		b.Tab("Actions")
+		b.Keys("\r" + kb.ArrowUp + "\r") // the menu's last item
+	}
+	terminate()
 	b.Sees("This cannot be undone")
 	b.Keys(kb.Escape)
 	b.Do(chromedp.WaitNotPresent("dialog"))
-	b.Tab("Terminate…")
-	b.Keys("\r")
+	terminate()
+	b.Sees("This cannot be undone")
 	b.Tab("Terminate 1 instance")
 	b.Keys("\r")
 	b.Sees("0 matches")
@@ -281,6 +289,7 @@ func TestConsoleTypes(t *testing.T) {
 	b := m.Browser()
 	b.SignIn()
 	b.Do(chromedp.Navigate(b.At("/instances/" + id)))
+	b.Click("Console")
 	b.Sees("connected")
 	b.Do(chromedp.Click(".term .xterm"), chromedp.KeyEvent("echo $((6*7))-typed\r"))
 	b.Sees("42-typed")
@@ -300,7 +309,8 @@ func TestConsoleTypes(t *testing.T) {
 	}
 	b.Click("Serial console")
 	b.Sees("screen: Hello, World! {42} ~/a_B")
-	b.Sees("peak ") // in the instance's graphs
+	b.openTab("Metrics")
+	b.Sees("peak ")
 	if dir := os.Getenv("MICA_SHOTS"); dir != "" {
 		b.Do(chromedp.Sleep(50 * time.Second))
 		b.Shot(filepath.Join(dir, "graphs.png"), 1440, 900, false)

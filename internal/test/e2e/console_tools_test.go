@@ -83,11 +83,13 @@ func TestConsoleTools(t *testing.T) {
 	b.stayedText()
 
 	b.Do(chromedp.Navigate(b.At("/launch")))
+	b.Click("Why this host?")
 	b.Sees("hosts has capacity")
 	b.Fill("User data (script or cloud-config)", "#cloud-config\rpackage: [git]")
 	b.Sees("Line 2: Unknown cloud-config key package. Did you mean packages?")
 	b.Do(chromedp.Evaluate(`document.querySelector("#f-count").select()`, nil))
 	b.Fill("Count", "100")
+	b.Set("Other size", "on")
 	b.Do(chromedp.SendKeys(`#f-instance-type`, "m5.4xlarge"), chromedp.WaitVisible(".plan .error"))
 	if got := m.query("Reservations", "ec2", "describe-instances"); strings.TrimSpace(got) != "" {
 		t.Errorf("a plan launched: %s", got)

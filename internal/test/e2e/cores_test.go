@@ -84,6 +84,7 @@ func TestConsoleShowsDedicatedCores(t *testing.T) {
 	o := newOwner(t, m)
 	o.Do(chromedp.Navigate(o.At("/launch?image=" + ami + "&region=" + Region)))
 	o.Sees("--image-id " + ami)
+	o.Set("Other size", "on")
 	o.until("the dedicated type", `() => [...document.querySelectorAll("option")].some((o) => /^d1.tiny: .*dedicated cores/.test(o.textContent))`)
 	o.open("Hosts")
 	o.Sees("sibling threads 8 are not in the list")

@@ -258,6 +258,7 @@ func TestConsoleLANs(t *testing.T) {
 	o.Sees("DeviceIndex=1,SubnetId=subnet-")
 	o.Inspect("launch form with a LAN")
 	o.Click("Launch 1 instance Ctrl ⏎")
+	o.openTab("Network")
 	o.Sees("interface 1, MAC address 02:")
 	o.Inspect("instance on a LAN")
 	if hub := o.describeNamed("hub"); !strings.Contains(hub, "<outpostArn>") || !strings.Contains(hub, "<groupName>launch-hub") {
@@ -273,5 +274,6 @@ func TestConsoleLANs(t *testing.T) {
 	o.Submit()
 	o.Sees("There are no LANs.")
 	o.openInstance("hub")
+	o.openTab("Network")
 	o.Sees("the operator has revoked or removed this LAN")
 }

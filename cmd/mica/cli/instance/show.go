@@ -27,6 +27,12 @@ type shownInstance struct {
 	KeyPair   string            `json:"key_pair"`
 	Role      string            `json:"instance_profile"`
 	Tags      map[string]string `json:"tags"`
+	Notes     []string          `json:"notes,omitempty"` // by line
+
+	// The protections are unknown to a user who may not describe an instance's attributes.
+	TerminationProtection *bool `json:"termination_protection,omitempty"`
+	StopProtection        *bool `json:"stop_protection,omitempty"`
+	AutomaticRecovery     bool  `json:"automatic_recovery"`
 }
 
 type shownGroup struct {
@@ -71,6 +77,16 @@ func describe(cmd *cobra.Command, api *cli.API, i *gen.Instance) shownInstance {
 	for _, tag := range i.Tags {
 		out.Tags[*tag.Key] = ptr.Val(tag.Value)
 	}
+	out.Notes = notesOf(out.Tags)
+	if asJSON, _ := cmd.Flags().GetBool("json"); !asJSON { // a program gets every tag
+		for _, key := range noteKeys(out.Tags) {
+			delete(out.Tags, key)
+		}
+	}
+
+	out.TerminationProtection = ptr.Val(attributeOf(ctx, api, out.ID, "disableApiTermination").DisableApiTermination).Value
+	out.StopProtection = ptr.Val(attributeOf(ctx, api, out.ID, "disableApiStop").DisableApiStop).Value
+	out.AutomaticRecovery = ptr.Val(ptr.Val(i.MaintenanceOptions).AutoRecovery) != "disabled"
 
 	volumes, _ := api.Volumes(ctx, client.Filter("attachment.instance-id", out.ID))
 	for _, m := range i.BlockDeviceMappings {
@@ -81,6 +97,12 @@ func describe(cmd *cobra.Command, api *cli.API, i *gen.Instance) shownInstance {
 		out.Volumes = append(out.Volumes, row)
 	}
 	return out
+}
+
+// attributeOf returns an empty answer if the attribute cannot be read.
+func attributeOf(ctx context.Context, api *cli.API, id, name string) gen.InstanceAttribute {
+	out, _ := client.Do(ctx, api.Client, &gen.DescribeInstanceAttributeRequest{InstanceId: &id, Attribute: &name})
+	return ptr.Val(out)
 }
 
 func describeType(ctx context.Context, api *cli.API, name string) (*gen.InstanceTypeInfo, error) {

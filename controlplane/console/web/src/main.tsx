@@ -10,6 +10,7 @@ import "./pages.css";
 import "./styles/hosts.css";
 import "./styles/home.css";
 import "./styles/machines.css";
+import "./styles/instances.css";
 import { json, onSessionEnd } from "./data/api.ts";
 import { cloud, useCloud } from "./data/cloud.ts";
 import { comeBack } from "./data/issuer.ts";

@@ -45,6 +45,10 @@ export interface ImportTask {
   readonly message: string;
 }
 
+/** Returns a task's message without the wrapping that the API adds to a failure. */
+export const importFailureOf = (task: Node): string =>
+  task.text("statusMessage").replace(/^(Client|Server)Error: /, "").replace(/^Disk validation failed \[(.*)\]$/s, "$1");
+
 const dismissed = "mica:dismissed";
 
 /** Leaves out tasks that completed, were dismissed, or were cancelled without a reason. */
@@ -52,7 +56,7 @@ export async function listImports(region: string): Promise<ImportTask[]> {
   const all = await ec2Pages(region, "DescribeImportImageTasks", "importImageTaskSet");
   return all.flatMap((task) => {
     const id = task.text("importTaskId"), tags = task.tags(), active = task.text("status") === "active";
-    const message = task.text("statusMessage").replace(/^(Client|Server)Error: /, "").replace(/^Disk validation failed \[(.*)\]$/s, "$1");
+    const message = importFailureOf(task);
     if (!active && (message === "" || tags[dismissed] !== undefined)) return [];
     const name = tags["mica:image-name"] ?? tags["mica:catalog"] ?? (task.text("description") || id);
     return [{ id, region, name, active, percent: Number(task.text("progress")), message }];

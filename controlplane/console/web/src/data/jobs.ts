@@ -16,8 +16,9 @@ export interface AccountJob {
   readonly Created: string;
 }
 
-export const listJobs = async (region: string): Promise<AccountJob[]> =>
-  (await target<{ Jobs?: AccountJob[] }>(region, "jobs", "MicaJobs.ListJobs", {})).Jobs ?? [];
+/** Lists the jobs of the account, or of one instance. */
+export const listJobs = async (region: string, Subject?: string): Promise<AccountJob[]> =>
+  (await target<{ Jobs?: AccountJob[] }>(region, "jobs", "MicaJobs.ListJobs", { Subject })).Jobs ?? [];
 
 export const cancelJob = (region: string, JobId: string): Promise<unknown> => target(region, "jobs", "MicaJobs.CancelJob", { JobId });
 

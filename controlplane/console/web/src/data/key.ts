@@ -27,6 +27,9 @@ interface KeyPair {
 export const pastedSuffix = "pasted-key";
 export const isPasted = (name: string): boolean => name.includes(`-${pastedSuffix}`);
 
+/** `mica launch` imports the user's own SSH key, and names the key pair after the key's digest. */
+export const isFromCommand = (name: string): boolean => /^mica-[0-9a-f]{16}$/.test(name);
+
 /** Browsers generate keys only on pages that are served over HTTPS or from localhost. */
 export const canMakeKeys = (): boolean => window.isSecureContext;
 

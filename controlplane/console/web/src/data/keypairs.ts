@@ -2,7 +2,7 @@
 import { launchWords } from "../words/launch.ts";
 import { ec2, ignoring, tagged, type Params } from "./api.ts";
 import { toBase64 } from "./encoding.ts";
-import { canMakeKeys, isPasted, makeKey, save } from "./key.ts";
+import { canMakeKeys, isFromCommand, isPasted, makeKey, save } from "./key.ts";
 
 /** Marks a key pair for which the user has no NAME.pem. */
 const importedTag = "mica:imported";
@@ -18,9 +18,9 @@ export async function importKeyPair(region: string, name: string, text: string):
   if (imported === undefined) await sendPublicKey(region, name, text); // the user may be allowed to import but not to tag
 }
 
-/** Reports whether a key pair is known to have been imported in the console. */
+/** Reports whether a key pair is known to have been imported, in the console or by `mica launch`. */
 export async function isImported(region: string, name: string): Promise<boolean> {
-  if (isPasted(name)) return true;
+  if (isPasted(name) || isFromCommand(name)) return true;
   return ec2(region, "DescribeKeyPairs", { KeyName: [name] }).then((n) => n.list("keySet")[0]?.tags()[importedTag] === "true", () => false);
 }
 

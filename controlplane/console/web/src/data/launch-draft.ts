@@ -1,9 +1,11 @@
 /** What is entered in the launch form, and where its first values come from. */
+import { pageDrafts } from "../parts/form-draft.ts";
 import { settingWords } from "../words/instance-settings.ts";
 import { launchWords as w } from "../words/launch.ts";
 import { ec2, filtered, messageOf } from "./api.ts";
 import { autoStopOf, noAutoStop, type AutoStop } from "./auto-stop.ts";
 import { cloud, type Instance } from "./cloud.ts";
+import { defaultImage } from "./image-choice.ts";
 import { describeInstance, profileIn, userDataOf } from "./instance-settings.ts";
 import { anywhere, offerOf, type Group, type Offer } from "./launch-offer.ts";
 import { namesOf, numberingOf } from "./numbering.ts";
@@ -49,10 +51,10 @@ export const emptyDraft: Draft = {
 /** An offer, the values to start with, and remarks about those values. */
 export interface Start { readonly offer: Offer; readonly values: Partial<Draft>; readonly notes: readonly string[] }
 
-/** Starts with a region's newest image that its hosts can run, or with the image `wanted`. */
+/** Starts with a region's default image, or with the image `wanted`. */
 export async function startIn(region: string, wanted = ""): Promise<Start> {
   const offer = await offerOf(region, wanted);
-  const usual = offer.images.find((i) => offer.architectures.includes(i.arch)) ?? offer.images[0];
+  const usual = defaultImage(offer.images, offer.architectures);
   const image = (wanted === "" ? usual : offer.images.find((i) => i.id === wanted))?.id ?? "";
   return { offer, values: { image, devices: [], subnet: "", key: offer.keys[0] ?? newKey }, notes: wanted !== "" && image === "" ? [w.missingImage(wanted)] : [] };
 }
@@ -105,4 +107,24 @@ export function startFrom(query: URLSearchParams): Promise<Start> {
   if (like !== null) return startLike(like);
   if (region !== undefined) return startIn(region, image ?? "");
   return image !== null ? startWithImage(regions, image) : startIn(regions[0] ?? "");
+}
+
+interface Kept { readonly region: string; readonly draft: Draft }
+
+const keyOf = (query: URLSearchParams): string => `/launch?${query}`;
+
+/** Keeps a draft in memory, without its password, until the launch or the sign-out. */
+export function keepLaunchDraft(query: URLSearchParams, region: string, draft: Draft): void {
+  pageDrafts.set(keyOf(query), { region, draft: { ...draft, password: "" } } satisfies Kept);
+}
+
+export const forgetLaunchDraft = (query: URLSearchParams): void => void pageDrafts.delete(keyOf(query));
+
+/** Starts with what was typed at this address before. It returns null if nothing was typed. */
+export function startFromKept(query: URLSearchParams): Promise<Start> | null {
+  const kept = pageDrafts.get(keyOf(query)) as Kept | undefined;
+  if (kept === undefined) return null;
+
+  // The image may have been deleted meanwhile.
+  return startIn(kept.region, kept.draft.image).then((s) => ({ ...s, values: { ...kept.draft, image: s.values.image ?? "" } }));
 }

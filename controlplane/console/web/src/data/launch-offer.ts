@@ -1,25 +1,13 @@
 /** What the launch form offers in a region. */
 import { ec2, type Node } from "./api.ts";
 import { offeredArchitectures } from "./architectures.ts";
-import { isoSnapshotOf } from "./images.ts";
+import { catalogImages, offeredImages, type Image } from "./image-offer.ts";
+import { loadCatalog } from "./images.ts";
 import { listProfiles, type Profile } from "./instance-settings.ts";
 import { ipv6BlocksOf, mainBlockOf } from "./ipv6.ts";
 import { grantedLANs, type LAN } from "./lans.ts";
 import type { Ports } from "./ports.ts";
-import { hasCustomTypes, listSizes, type Needs, type Size } from "./sizes.ts";
-
-interface Image extends Needs {
-  readonly id: string;
-  readonly name: string;
-  readonly description: string;
-  readonly rootDevice: string;
-  /** Whether the root volume outlives its instance. */
-  readonly keepsRoot: boolean;
-  readonly windows: boolean;
-  readonly iso: boolean;
-  /** The login user, if it is known. */
-  readonly user: string;
-}
+import { hasCustomTypes, listSizes, type Size } from "./sizes.ts";
 
 export interface Subnet {
   readonly id: string;
@@ -50,6 +38,7 @@ export interface Group {
 
 export interface Offer {
   readonly region: string;
+  /** The available images, and then the catalog's. */
   readonly images: readonly Image[];
   /** The architectures that the region has hosts for. */
   readonly architectures: readonly string[];
@@ -64,13 +53,6 @@ export interface Offer {
 }
 
 export const anywhere = "0.0.0.0/0";
-
-const imageOf = (n: Node): Image => ({
-  id: n.text("imageId"), name: n.text("name"), description: n.text("description"), rootDevice: n.text("rootDeviceName"), iso: isoSnapshotOf(n) !== "",
-  arch: n.text("architecture"), uefi: n.text("bootMode") === "uefi", user: n.tags()["mica:login-user"] ?? "",
-  windows: n.text("platform") === "windows",
-  keepsRoot: n.list("blockDeviceMapping").some((m) => m.text("deviceName") === n.text("rootDeviceName") && m.text("ebs", "deleteOnTermination") === "false"),
-});
 
 const subnetOf = (n: Node): Subnet => ({
   id: n.text("subnetId"), name: n.tags()["Name"] ?? mainBlockOf(n), zone: n.text("availabilityZone"), vpc: n.text("vpcId"),
@@ -95,15 +77,15 @@ const groupOf = (n: Node): Group => ({
 /** Loads a region's offer. Images that are snapshots of an instance are left out, except for the image `wanted`. */
 export async function offerOf(region: string, wanted: string): Promise<Offer> {
   const lans = grantedLANs(region).catch(() => []); // a policy need not allow this, and an older server does not know it
+  const catalog = loadCatalog().catch(() => []); // the page of images shows why
   const [images, sizes, keys, subnets, groups, profiles, architectures, customTypes] = await Promise.all([
-    ec2(region, "DescribeImages"), listSizes(region), ec2(region, "DescribeKeyPairs"), ec2(region, "DescribeSubnets"),
+    offeredImages(region, wanted), listSizes(region), ec2(region, "DescribeKeyPairs"), ec2(region, "DescribeSubnets"),
     ec2(region, "DescribeSecurityGroups"), listProfiles(region).catch((e: unknown) => e as Error), offeredArchitectures(region),
     hasCustomTypes(region),
   ]);
-  const listed = (n: Node): boolean => n.text("imageState") === "available" && (n.text("imageId") === wanted || !("mica:snapshot-of" in n.tags()));
   return {
     region, sizes, profiles, architectures, customTypes,
-    images: images.list("imagesSet").filter(listed).sort((a, b) => b.text("creationDate").localeCompare(a.text("creationDate"))).map(imageOf),
+    images: [...images, ...catalogImages(await catalog, images, architectures[0] ?? "x86_64")],
     lans: await lans,
     keys: keys.list("keySet").map((k) => k.text("keyName")),
     subnets: subnets.list("subnetSet").map(subnetOf),

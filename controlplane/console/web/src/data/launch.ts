@@ -6,6 +6,7 @@ import { autoStopTags } from "./auto-stop.ts";
 import { cloud } from "./cloud.ts";
 import { devicesTag } from "./devices.ts";
 import { randomHex, toBase64 } from "./encoding.ts";
+import { isCatalogID } from "./image-offer.ts";
 import { pastedSuffix } from "./key.ts";
 import { createKeyPair, importKeyPair } from "./keypairs.ts";
 import { deviceIndex, lanInterfaces, type LANOrder } from "./lans.ts";
@@ -52,7 +53,7 @@ export function resolve(d: Draft, offer: Offer, suffix: string): Resolved {
   const addsKey = d.key === newKey || d.key === pastedKey;
   const lan = lanOrderOf(d, offer, subnetOf(d, offer));
   const order: Order = {
-    name, count, image: d.image || "ami-...", subnet: d.subnet, profile: d.profile, data: d.data,
+    name, count, image: d.image === "" || isCatalogID(d.image) ? "ami-..." : d.image, subnet: d.subnet, profile: d.profile, data: d.data,
     type: size instanceof Error ? "..." : size.name,
     key: addsKey ? unused(`${slug}-${d.key === newKey ? "key" : pastedSuffix}`, offer.keys) : d.key,
     tags: { ...(d.devices.length === 0 ? {} : { [devicesTag]: d.devices.join(",") }), ...autoStopTags(d.autoStop) },

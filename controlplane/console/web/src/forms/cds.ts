@@ -1,8 +1,9 @@
 /** The forms that insert and eject CDs, and that choose an instance's hardware set. */
 import { ec2 } from "../data/api.ts";
-import { drives, ejectCD, insertCD, listISOs } from "../data/cds.ts";
+import { drives, ejectCD, insertCD } from "../data/cds.ts";
 import { cloud, type Instance } from "../data/cloud.ts";
-import { isoSnapshotOf } from "../data/images.ts";
+import { imageChoices } from "../data/image-choice.ts";
+import { offeredImages } from "../data/image-offer.ts";
 import { createVolume, untilAvailable, type Volume } from "../data/volumes.ts";
 import { choicesOf, type Form } from "../parts/form.ts";
 import { cdWords as w, hardwareWords } from "../words/cds.ts";
@@ -13,7 +14,7 @@ export const insertCDForm = (i: Instance, taken: readonly string[]): Form => ({
   fields: [
     {
       kind: "select", name: "iso", label: w.iso, none: w.noISOs,
-      choices: async () => (await listISOs(i.region)).map((iso) => ({ value: isoSnapshotOf(iso), label: `${iso.text("name")} (${iso.text("imageId")})` })),
+      choices: async () => imageChoices((await offeredImages(i.region)).filter((image) => image.iso), (iso) => iso.cd),
     },
     { kind: "select", name: "drive", label: w.drive, none: w.drivesFull, choices: choicesOf(drives.filter((d) => !taken.includes(d))) },
   ],
@@ -51,10 +52,11 @@ export const hardwareForm = (i: Instance, next: string, arm64: boolean): Form =>
     { kind: "check", name: "watchdog", label: hardwareWords.watchdog, help: hardwareWords.watchdogHelp, initial: i.tags["mica:watchdog"] === "reset" },
   ],
   run: async (v) => {
-    await ec2(i.region, "CreateTags", { ResourceId: [i.id], "Tag.1.Key": "mica:hardware", "Tag.1.Value": v.text("set") });
+    if (v.changed("set")) await ec2(i.region, "CreateTags", { ResourceId: [i.id], "Tag.1.Key": "mica:hardware", "Tag.1.Value": v.text("set") });
     for (const [field, key, value] of [["cd", "mica:boot", "cdrom"], ["watchdog", "mica:watchdog", "reset"]] as const) {
+      if (!v.changed(field)) continue;
       if (v.checked(field)) await ec2(i.region, "CreateTags", { ResourceId: [i.id], "Tag.1.Key": key, "Tag.1.Value": value });
-      else if (key in i.tags) await ec2(i.region, "DeleteTags", { ResourceId: [i.id], "Tag.1.Key": key });
+      else await ec2(i.region, "DeleteTags", { ResourceId: [i.id], "Tag.1.Key": key });
     }
     await cloud.some([i.id]);
   },

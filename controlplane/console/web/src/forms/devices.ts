@@ -48,7 +48,9 @@ export const instanceDevicesForm = (i: Instance, granted: readonly string[]): Fo
     name: "devices", label: w.title, kind: "several", optional: true, none: w.instance.noGrants,
     initial: devicesInTags(i.tags), choices: choicesOf([...new Set([...granted, ...devicesInTags(i.tags)])]),
   }],
-  run: (v) => {
+  run: async (v) => {
+    if (!v.changed("devices")) return;
+
     const tag = { ResourceId: [i.id], "Tag.1.Key": devicesTag }, names = v.list("devices").join(",");
     return names === "" ? ec2(i.region, "DeleteTags", tag) : ec2(i.region, "CreateTags", { ...tag, "Tag.1.Value": names });
   },

@@ -4,7 +4,8 @@ import {
   create, listAll, pageOf, regionOf, remove, start, updatePipeline, type Kind, type Pipeline, type Recipe,
 } from "../data/image-builder.ts";
 import { documentOf, type Commands } from "../data/image-builder-component.ts";
-import { isoSnapshotOf, listImages } from "../data/images.ts";
+import { imageChoices } from "../data/image-choice.ts";
+import { offeredImages } from "../data/image-offer.ts";
 import { ensureProfile, type ServiceRole } from "../data/service-role.ts";
 import { choicesOf, type Choice, type Form, type FormField, type Values, type Work } from "../parts/form.ts";
 import { go } from "../parts/route.ts";
@@ -19,9 +20,7 @@ const defaultRole: ServiceRole = {
 
 /** The current parent stays a choice after it was deleted. Otherwise the first image would replace it unnoticed. */
 async function parentChoices(region: string, current: string): Promise<Choice[]> {
-  const all = (await listImages(region))
-    .filter((i) => i.text("imageState") === "available" && i.text("platform") !== "windows" && isoSnapshotOf(i) === "")
-    .map((i) => ({ value: i.text("imageId"), label: `${i.text("name")} (${i.text("imageId")})` }));
+  const all = imageChoices((await offeredImages(region)).filter((i) => !i.windows && !i.iso));
   return current === "" || all.some((c) => c.value === current) ? all : [...choicesOf([current]), ...all];
 }
 

@@ -15,12 +15,13 @@ import { showProgress } from "./snapshots.tsx";
 const titleOf = (i: Instance, action: string): Pick<Form, "action" | "danger"> =>
   (i.state === "running" ? { action: w.restart.action(action), danger: true } : { action });
 
-/** Says what stopping and starting does to a running instance. `size` is its type, if that is still offered. */
-function RestartWarning({ i, size }: { i: Instance; size: Size | undefined }): VNode | null {
+/** Says what stopping and starting does to a running instance. `size` is its type, if that is still offered. `isJob` means that the server restarts it. */
+function RestartWarning({ i, size, isJob = false }: { i: Instance; size: Size | undefined; isJob?: boolean }): VNode | null {
   if (i.state !== "running") return null;
   const group = i.tags["aws:autoscaling:groupName"];
   const sentences = [
     w.restart.warning(i.name || i.id),
+    !isJob && w.restart.keepOpen,
     i.publicAddress !== "" && w.restart.address(i.publicAddress),
     size?.store !== false && w.restart.store,
     group !== undefined && w.restart.group(group),
@@ -40,7 +41,7 @@ export async function sizeForm(i: Instance): Promise<Form> {
     ...titleOf(i, w.size.action),
     text: (v: Values) => {
       const size = chosen(v);
-      return <><RestartWarning i={i} size={current} /><p>{w.size.becomes(i.type, size instanceof Error ? i.type : size.name)}</p></>;
+      return <><RestartWarning i={i} size={current} isJob /><p>{w.size.becomes(i.type, size instanceof Error ? i.type : size.name)}</p></>;
     },
     fields: [
       { kind: "select", name: "type", label: words.details.type, choices },
@@ -83,6 +84,6 @@ export async function roleForm(i: Instance, current: string): Promise<Form> {
     action: w.role.action,
     text: w.role.text,
     fields: [{ kind: "select", name: "profile", label: w.role.label, help: w.role.help, initial: current, choices }],
-    run: (v) => setProfile(i, v.text("profile")),
+    run: async (v) => v.changed("profile") && setProfile(i, v.text("profile")),
   };
 }

@@ -1,6 +1,8 @@
 /** Forms that create, edit and delete an Auto Scaling group. */
 import { autoscaling, ec2, type Node } from "../data/api.ts";
 import { listTargetGroups } from "../data/balancers.ts";
+import { imageChoices } from "../data/image-choice.ts";
+import { offeredImages } from "../data/image-offer.ts";
 import {
   admitBalancers, cpuPolicyOf, createScalingGroup, createTemplate, listTemplates, ownTemplateOf, setTargetCPU, targetCPU, type Sizes, type Template,
 } from "../data/scaling.ts";
@@ -22,13 +24,6 @@ async function sourceChoices(v: Values): Promise<Choice[]> {
     return { value: `${t.text("launchTemplateId")} ${version}`, label: w.template(t.text("launchTemplateName"), version) };
   });
   return [{ value: "", label: w.fromImage }, ...byLabel(templates)];
-}
-
-/** Images that hold an instance's snapshot are left out. */
-async function imageChoices(v: Values): Promise<Choice[]> {
-  const images = (await ec2(v.region, "DescribeImages")).list("imagesSet");
-  const usable = images.filter((i) => i.text("imageState") === "available" && !("mica:snapshot-of" in i.tags()));
-  return byLabel(usable.map((i) => ({ value: i.text("imageId"), label: i.text("name") || i.text("imageId") })));
 }
 
 /** The types that can run the selected image: the launch form's default, and then the others, smallest first. */
@@ -88,7 +83,7 @@ export const createScalingGroupForm: Form = {
   fields: [
     { kind: "text", name: "name", label: net.name },
     { kind: "select", name: "source", label: w.source, choices: sourceChoices },
-    { kind: "select", name: "image", label: w.image, none: w.noImages, choices: imageChoices, when: fromImage },
+    { kind: "select", name: "image", label: w.image, none: w.noImages, choices: async (v) => imageChoices(await offeredImages(v.region)), when: fromImage },
     { kind: "select", name: "type", label: w.type, dependsOn: ["image"], choices: typeChoices, when: fromImage },
     { kind: "select", name: "key", label: w.key, choices: keyChoices, when: fromImage },
     { kind: "check", name: "ssh", label: w.ssh, initial: true, when: (v) => v.text("key") !== "" },

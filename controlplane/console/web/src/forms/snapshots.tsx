@@ -13,13 +13,10 @@ export function showProgress(i: Instance): void {
   else go(`/instances/${i.id}`);
 }
 
-/** The list is far down the page. A dialog that closes scrolls back to its button, so this must run afterwards. */
-const showSnapshots = (): void => document.getElementById("snapshots")?.scrollIntoView({ block: "center" });
-
 export const snapshotForm = (i: Instance): Form => ({
   action: w.take, text: w.takeText(i.name || i.id),
   fields: [{ kind: "text", name: "name", label: w.name, help: w.nameHelp, optional: true }],
-  run: (v) => takeSnapshot(i, v.text("name")).then(() => void setTimeout(showSnapshots, 200)),
+  run: (v) => takeSnapshot(i, v.text("name")).then(() => go(`/instances/${i.id}/snapshots`)),
 });
 
 export async function rollbackForm(i: Instance, s: InstanceSnapshot): Promise<Form> {

@@ -1,7 +1,8 @@
 /** The fields for a template's parameters. */
 import { ec2Pages, isDenial, type Node, type Params } from "../data/api.ts";
 import { listZones } from "../data/dns.ts";
-import { listImages } from "../data/images.ts";
+import { imageChoices } from "../data/image-choice.ts";
+import { offeredImages } from "../data/image-offer.ts";
 import { describe, type Kind } from "../data/resources.ts";
 import { choicesOf, type Choice, type FormField, type Values } from "../parts/form.ts";
 import { stackWords as w } from "../words/stacks.ts";
@@ -14,7 +15,7 @@ const network = (kind: Kind): Picker => async (r) => byLabel((await describe(r, 
 
 const pickers: Readonly<Record<string, Picker>> = {
   "AWS::EC2::AvailabilityZone::Name": async (r) => choicesOf(await zonesOf(r)),
-  "AWS::EC2::Image::Id": async (r) => (await listImages(r)).map((i) => named(i.text("imageId"), i.text("name"))),
+  "AWS::EC2::Image::Id": async (r) => imageChoices(await offeredImages(r)),
   "AWS::EC2::Instance::Id": (r) => instancesByID((i) => i.region === r && i.state !== "terminated"),
   "AWS::EC2::KeyPair::KeyName": async (r) => (await ec2Pages(r, "DescribeKeyPairs", "keySet")).map((k) => named(k.text("keyName"))),
   "AWS::EC2::SecurityGroup::GroupName": async (r) => choicesOf([...new Set((await describe(r, "group")).map((g) => g.name))]),

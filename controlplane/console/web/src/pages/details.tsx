@@ -1,24 +1,23 @@
 /** An instance's details. Its name and tags are changed in place. */
 import type { ComponentChildren, VNode } from "preact";
 import { useState } from "preact/hooks";
-import { ec2 } from "../data/api.ts";
+import { ec2, type Node } from "../data/api.ts";
 import { cloud, useCloud, type Instance } from "../data/cloud.ts";
 import { hostLink } from "../data/hosts.ts";
+import { noteKeys } from "../data/notes.ts";
 import { stackName, stackPage } from "../data/stack-values.ts";
-import { migrateForm } from "../forms/migrate.tsx";
 import { Link } from "../parts/cells.tsx";
-import { FormButton } from "../parts/form-button.tsx";
 import { confirm } from "../parts/form.ts";
-import { MigrationNotice } from "../parts/migration.tsx";
-import { Part, ErrorMessage, useSubmit, useWork } from "../parts/parts.tsx";
-import { moment, words } from "../words.ts";
-import { migrateWords } from "../words/fleet-actions.ts";
-import { settingWords } from "../words/instance-settings.ts";
+import { Panel } from "../parts/layout.tsx";
+import { Copy, ErrorMessage, useSubmit, useWork } from "../parts/parts.tsx";
+import { dateTime, moment, words } from "../words.ts";
+import { instancePageWords } from "../words/instance-page.ts";
 import { AutoStopSetting } from "./auto-stop.tsx";
 import { HardwareSetting, RoleSetting, SizeSetting, UserDataSetting } from "./details-settings.tsx";
 import { DeviceSetting } from "./devices.tsx";
 
 const w = words.details;
+const f = instancePageWords.facts;
 
 interface Props {
   readonly i: Instance;
@@ -45,7 +44,7 @@ function Setting({ i, label, read, write, children }: Props): VNode {
         setEdit({ ...edit, was: now });
         throw new Error(w.overtaken(now));
       }
-      await write?.(edit.typed);
+      if (edit.typed !== now) await write?.(edit.typed);
       setEdit(null);
     });
   };
@@ -67,44 +66,79 @@ function Setting({ i, label, read, write, children }: Props): VNode {
 
 const focus = (field: HTMLElement | null): void => field?.focus();
 
-export function Details({ i }: { i: Instance }): VNode {
+const setTag = (i: Instance, key: string) => (value: string) =>
+  ec2(i.region, "CreateTags", { ResourceId: [i.id], "Tag.1.Key": key, "Tag.1.Value": value });
+
+const Row = ({ name, children }: { name: string; children: ComponentChildren }): VNode => <><dt>{name}</dt><dd class="setting">{children}</dd></>;
+
+const found = (page: string, id: string): VNode => <a class="id" href={`${page}?find=${id}`}>{id}</a>;
+
+function ImageName({ id, image }: { id: string; image: Node | null | undefined }): VNode {
+  if (image === undefined) return found("/images", id);
+  if (image === null) return <><span class="id">{id}</span><span class="quiet">{f.imageGone}</span></>;
+
+  const page = "mica:snapshot-of" in image.tags() ? `/instances/${image.tags()["mica:snapshot-of"]}/snapshots` : `/images?find=${id}`;
+  return <><a href={page}>{image.text("name") || id}</a><span class="id">{id}</span></>;
+}
+
+/** `image` is undefined while it is unknown, and null if it does not exist. */
+export function Details({ i, image }: { i: Instance; image: Node | null | undefined }): VNode {
   const c = useCloud();
-  const [typed, setTyped] = useState("");
-  const tag = (key: string) => (value: string) => ec2(i.region, "CreateTags", { ResourceId: [i.id], "Tag.1.Key": key, "Tag.1.Value": value });
-  const untag = (key: string): void => confirm({ action: w.removeTag, text: w.tagGoes(key), run: () => ec2(i.region, "DeleteTags", { ResourceId: [i.id], "Tag.1.Key": key }) });
   const host = c.hostsByID.get(c.hostOf.get(i.id) ?? "");
-  const movable = c.hosts.length > 1 && (i.state === "running" || i.state === "stopped");
   const stack = i.tags["aws:cloudformation:stack-id"];
+  const group = i.tags["aws:autoscaling:groupName"];
+  return (
+    <Panel title={words.instance.facts}>
+      <dl class="facts details">
+        <Setting i={i} label={w.name} read={(x) => x.name} write={setTag(i, "Name")} />
+        <SizeSetting i={i} />
+        {host !== undefined && <Row name={w.host}><Link to={hostLink(host.ID)} name={host.Name} /></Row>}
+        <Row name={f.image}><ImageName id={i.image} image={image} /></Row>
+        <Row name={f.id}><span class="id">{i.id}</span><Copy text={() => i.id} /></Row>
+        <Row name={f.zone}>{i.zone}</Row>
+        {i.vpc !== "" && <Row name={f.vpc}>{found("/network/vpcs", i.vpc)}</Row>}
+        {i.subnet !== "" && <Row name={f.subnet}>{found("/network/subnets", i.subnet)}</Row>}
+        {i.groups.length > 0 && <Row name={f.groups}>{i.groups.map((id) => <a key={id} class="id" href={`/network/${id}`}>{id}</a>)}</Row>}
+        {stack !== undefined && <Row name={f.stack}><Link to={stackPage(stack)} name={stackName(stack)} /></Row>}
+        {group !== undefined && <Row name={f.group}><Link to={`/scaling/${i.region}/${encodeURIComponent(group)}`} name={group} /></Row>}
+        <Row name={f.launched}><time title={moment(i.since)}>{dateTime(i.since)}</time></Row>
+      </dl>
+    </Panel>
+  );
+}
+
+export const Settings = ({ i }: { i: Instance }): VNode => (
+  <Panel title={instancePageWords.settings}>
+    <dl class="facts details">
+      <HardwareSetting i={i} />
+      <AutoStopSetting i={i} />
+      <DeviceSetting i={i} />
+      <RoleSetting i={i} />
+      <UserDataSetting i={i} />
+    </dl>
+  </Panel>
+);
+
+export function Tags({ i }: { i: Instance }): VNode {
+  const [typed, setTyped] = useState("");
   const [busy, error, add] = useSubmit(() => {
     const [key = "", ...value] = typed.split("=");
-    return tag(key)(value.join("=")).then(() => setTyped(""));
+    return setTag(i, key)(value.join("=")).then(() => setTyped(""));
   });
+  const remove = (key: string): void => confirm({
+    action: w.removeTag,
+    text: w.tagGoes(key),
+    run: () => ec2(i.region, "DeleteTags", { ResourceId: [i.id], "Tag.1.Key": key }),
+  });
+
+  const shownElsewhere = ["Name", ...noteKeys(i.tags)];
+  const keys = Object.keys(i.tags).filter((key) => !shownElsewhere.includes(key));
   return (
-    <Part title={words.instance.facts} more={<a class="push" href={`/launch?like=${i.id}`}>{settingWords.launchLike}</a>}>
-      <MigrationNotice i={i} />
-      <dl class="facts details">
-        <Setting i={i} label={w.name} read={(x) => x.name} write={tag("Name")} />
-        <SizeSetting i={i} />
-        <HardwareSetting i={i} />
-        <AutoStopSetting i={i} />
-        <DeviceSetting i={i} />
-        <RoleSetting i={i} />
-        <UserDataSetting i={i} />
-        {host !== undefined && (
-          <>
-            <dt>{w.host}</dt>
-            <dd class="setting">
-              <Link to={hostLink(host.ID)} name={host.Name} />
-              {movable && <FormButton label={migrateWords.action} form={() => migrateForm(i)} />}
-            </dd>
-          </>
-        )}
-        <dt>ID</dt><dd class="id">{i.id}</dd><dt>Image</dt><dd class="id">{i.image}</dd><dt>Zone</dt><dd>{i.zone}</dd><dt>VPC</dt><dd class="id">{i.vpc}</dd><dt>Subnet</dt><dd class="id">{i.subnet}</dd>
-        {stack !== undefined && <><dt>Stack</dt><dd><Link to={stackPage(stack)} name={stackName(stack)} /></dd></>}
-        <dt>Launch time</dt><dd><time title={moment(i.since)}>{moment(i.since)}</time></dd>
-        {Object.keys(i.tags).filter((k) => k !== "Name").map((k) => (
-          <Setting key={k} i={i} label={k} read={(x) => x.tags[k] ?? ""} write={k.startsWith("aws:") ? null : tag(k)}>
-            {!k.startsWith("aws:") && <button class="btn plain small" aria-label={`${w.remove}: ${k}`} onClick={() => untag(k)}>{w.remove}</button>}
+    <Panel title={instancePageWords.tags}>
+      <dl class="facts details" hidden={keys.length === 0}>
+        {keys.map((key) => (
+          <Setting key={key} i={i} label={key} read={(x) => x.tags[key] ?? ""} write={key.startsWith("aws:") ? null : setTag(i, key)}>
+            {!key.startsWith("aws:") && <button class="btn plain small" aria-label={`${w.remove}: ${key}`} onClick={() => remove(key)}>{w.remove}</button>}
           </Setting>
         ))}
       </dl>
@@ -113,6 +147,6 @@ export function Details({ i }: { i: Instance }): VNode {
         <button class="btn" disabled={busy}>{w.add}</button>
       </form>
       <ErrorMessage of={error} />
-    </Part>
+    </Panel>
   );
 }

@@ -2,10 +2,12 @@
 import type { VNode } from "preact";
 import type { Instance } from "../data/cloud.ts";
 import { createAlarm } from "../forms/alarms.tsx";
+import { MeasurementEnded } from "../parts/chart.tsx";
 import { openForm } from "../parts/form.ts";
 import { usePeriod, useUsage } from "../parts/graph.tsx";
 import { Part, ErrorMessage } from "../parts/parts.tsx";
 import { words } from "../words.ts";
+import { instancePageWords } from "../words/instance-page.ts";
 
 const w = words.graphs;
 
@@ -18,7 +20,8 @@ export function Graphs({ i }: { i: Instance }): VNode {
     <div class="graphs">
       <Part title={w.title} more={<>{choice}<button class="btn small" onClick={() => openForm(alarm)}>{alarm.action}…</button></>}>
         <ErrorMessage of={error} />
-        {figures}
+        {i.state !== "running" && <p class="quiet">{instancePageWords.oldMetrics}</p>}
+        <MeasurementEnded.Provider value={i.state !== "running"}>{figures}</MeasurementEnded.Provider>
       </Part>
     </div>
   );

@@ -19,7 +19,7 @@ function objectOf(e: Event, details: Details): string {
   return instances.length > 1 ? plural(instances.length, "instance") : nameOf(instances[0] ?? all[0] ?? "");
 }
 
-function EventLine({ e }: { e: Event }): VNode {
+export function EventLine({ e }: { e: Event }): VNode {
   const details = JSON.parse(e.CloudTrailEvent) as Details, failed = details.errorCode !== undefined;
   return (
     <li class="event">
@@ -34,7 +34,7 @@ function EventLine({ e }: { e: Event }): VNode {
 }
 
 /** The console makes these calls to sign in, and to check access to a serial console. The trail lists them, but they are no changes. */
-const isPageView = (e: Event): boolean =>
+export const isPageView = (e: Event): boolean =>
   ["GetSessionToken", "SendSerialConsoleSSHPublicKey"].includes(e.EventName)
   && (JSON.parse(e.CloudTrailEvent) as Details).userAgent?.startsWith("mica-console") === true;
 

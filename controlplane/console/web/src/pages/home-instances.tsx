@@ -4,6 +4,7 @@ import type { VNode } from "preact";
 import { useMemo } from "preact/hooks";
 import { json } from "../data/api.ts";
 import { byNeed, condition, useCloud, type Instance } from "../data/cloud.ts";
+import { consoleLink } from "../data/instance-actions.ts";
 import { useLoaded } from "../data/hooks.ts";
 import type { Quota } from "../data/types.gen.ts";
 import { Loading, Panel, Tile } from "../parts/layout.tsx";
@@ -69,7 +70,7 @@ const Single = ({ i }: { i: Instance }): VNode => (
     <span class="quiet cut p3">{i.type}</span>
     <span class="cut">{i.publicAddress || i.address || i.ipv6}</span>
     {i.state === "running"
-      ? <a class="num" href={`/instances/${i.id}/console`} aria-label={`${words.actions.console}: ${i.name || i.id}`}>{words.actions.console}</a>
+      ? <a class="num" href={consoleLink(i)} aria-label={`${words.actions.console}: ${i.name || i.id}`}>{words.actions.console}</a>
       : <span class="num quiet">{states[i.state]}</span>}
   </li>
 );

@@ -1,56 +1,54 @@
-/** The buttons that start, stop, reboot and terminate instances. */
+/** The actions on instances, for menus and for a selection. Their forms are loaded on demand. */
 import type { VNode } from "preact";
-import { useState } from "preact/hooks";
-import { ec2, type Params } from "../data/api.ts";
 import { cloud, type Instance } from "../data/cloud.ts";
-import { confirm } from "../parts/form.ts";
-import { Named } from "../parts/mark.tsx";
-import { Dialog, ErrorMessage, useWork } from "../parts/parts.tsx";
-import { go } from "../parts/route.ts";
+import { fits, isSettled, perform, verbs, type Verb } from "../data/instance-actions.ts";
+import { openForm, type Form } from "../parts/form.ts";
+import type { MenuItem } from "../parts/menu.tsx";
+import { ErrorMessage, useWork } from "../parts/parts.tsx";
 import { words } from "../words.ts";
 
-/** The actions on instances. An action sends one request to each region. */
-export function Actions({ on, gone }: { on: readonly Instance[]; gone?: () => void }): VNode {
-  const [busy, error, run] = useWork();
-  const [ending, end] = useState(false);
-  const send = async (action: string, more: Params = {}): Promise<void> => {
-    const by = new Map<string, string[]>();
-    for (const i of on) by.set(i.region, [...(by.get(i.region) ?? []), i.id]);
-    for (const [region, ids] of by) await ec2(region, action, { InstanceId: ids, ...more });
-    await cloud.some(on.map((i) => i.id));
-    end(false);
-    if (action === "TerminateInstances") gone?.();
-  };
-  const each = (action: string): void => run(() => send(action));
-  const names = on.map((i) => i.name || i.id);
-  const stop = (): void => confirm({
-    action: words.stop.go(on.length), text: words.stop.what(names),
-    fields: [{ kind: "check", name: "force", label: words.stop.force, help: words.stop.forceHelp }],
-    run: (v) => send("StopInstances", { Force: v.checked("force") || undefined }),
-  });
-  const reboot = (): void => confirm({ action: words.reboot.go(on.length), text: words.reboot.what(names), run: () => send("RebootInstances") });
-  const can = (...states: readonly string[]): boolean => on.some((i) => states.includes(i.state));
-  const volumes = on.reduce((n, i) => n + i.volumes.filter((v) => v.goes).length, 0);
-  return (
-    <>
-      {can("stopped", "failed") && <button class="btn small" disabled={busy} onClick={() => each("StartInstances")}>{words.actions.start}</button>}
-      {can("running", "pending", "stopping") && <button class="btn small" disabled={busy} onClick={stop}>{words.actions.stop}…</button>}
-      {can("running") && <button class="btn small" disabled={busy} onClick={reboot}>{words.actions.reboot}…</button>}
-      {can("running", "pending", "stopping", "stopped", "failed") && <button class="btn small danger" disabled={busy} onClick={() => end(true)}>{words.actions.terminate}…</button>}
-      {!ending && <ErrorMessage of={error} />}
-      {ending && (
-        <Dialog label={words.terminate.title(on.length)} onClose={() => end(false)}>
-          <div class="again">
-            <h2>{words.terminate.title(on.length)}</h2>
-            <p class="names">{on.slice(0, 20).map((i) => <Named i={i} />)}{on.length > 20 && ` and ${on.length - 20} more`}</p>
-            <p>{words.terminate.what(volumes)}</p>
-            <ErrorMessage of={error} />
-            <div class="row"><button class="btn main danger" disabled={busy} onClick={() => each("TerminateInstances")}>{words.terminate.go(on.length)}</button><button class="btn" onClick={() => end(false)}>{words.terminate.cancel}</button></div>
-          </div>
-        </Dialog>
-      )}
-    </>
-  );
+const w = words.actions;
+
+/** Runs an action and shows its error. */
+export type Run = (work: () => Promise<void>) => void;
+
+/** Starts at once. The other actions ask first. */
+export async function act(verb: Verb, on: readonly Instance[], done = (): void => {}): Promise<void> {
+  if (verb === "start") await perform(verb, on.filter((i) => fits(verb, i))).then(done);
+  else openForm((await import("../forms/instance-actions.tsx")).actionForm(verb, on, done));
 }
 
-export const toInstances = (): void => go("/instances");
+const labelOf = (verb: Verb, suffix = ""): string => `${w[verb]}${suffix}${verb === "start" ? "" : "…"}`;
+
+export const formItem = (name: string, run: Run, form: () => Form | Promise<Form>): MenuItem =>
+  ({ name: `${name}…`, run: () => run(async () => openForm(await form())) });
+
+export const verbItem = (verb: Verb, i: Instance, run: Run, done?: () => void): MenuItem | false =>
+  fits(verb, i) && { name: labelOf(verb), danger: verb === "terminate", run: () => run(() => act(verb, [i], done)) };
+
+/** The items that an instance's row and its page share, apart from Start and Terminate. */
+export function usualItems(i: Instance, run: Run): (MenuItem | false)[] {
+  const copies = () => import("../forms/snapshots.tsx");
+  const settled = isSettled(i);
+  return [
+    verbItem("stop", i, run),
+    verbItem("reboot", i, run),
+    settled && formItem(w.snapshot, run, async () => (await copies()).snapshotForm(i)),
+    settled && formItem(w.clone, run, async () => (await copies()).cloneForm(i)),
+    settled && cloud.hosts.length > 1 && formItem(w.migrate, run, async () => (await import("../forms/migrate.tsx")).migrateForm(i)),
+  ];
+}
+
+/** A button says if its action fits only some of the selected instances. `done` is called after an action has succeeded. */
+export function SelectionActions({ on, done }: { on: readonly Instance[]; done: () => void }): VNode {
+  const [busy, error, run] = useWork();
+  const button = (verb: Verb): VNode | false => {
+    const n = on.filter((i) => fits(verb, i)).length;
+    return n > 0 && (
+      <button key={verb} class={verb === "terminate" ? "btn small danger" : "btn small"} disabled={busy} onClick={() => run(() => act(verb, on, done))}>
+        {labelOf(verb, n < on.length ? w.some(n, on.length) : "")}
+      </button>
+    );
+  };
+  return <>{verbs.map(button)}<ErrorMessage of={error} /></>;
+}

@@ -3,11 +3,15 @@ import type { VNode } from "preact";
 import { ec2 } from "../data/api.ts";
 import { cloud, condition, hostName, type Instance } from "../data/cloud.ts";
 import { useLoaded } from "../data/hooks.ts";
+import { labelsOf } from "../data/notes.ts";
 import type { SortValue } from "../data/sorting.ts";
+import { shapeOf } from "../data/type-sizes.ts";
 import { utilizationOf, type Utilization } from "../data/utilization.ts";
 import { csv } from "../parts/cell-values.ts";
 import { Named } from "../parts/mark.tsx";
+import { Share } from "../parts/share.tsx";
 import { moment, since, words } from "../words.ts";
+import { memorySize } from "../words/sizes.ts";
 
 const w = words.instances;
 
@@ -48,26 +52,38 @@ function uptimeCell(i: Instance): VNode {
 }
 
 const percentage = (title: string, name: keyof Utilization): Column => ({
-  title, kind: "p2 num", value: (i) => utilizationOf(i)[name],
+  title, kind: "p2", value: (i) => utilizationOf(i)[name],
   cell: (i) => {
     const percent = utilizationOf(i)[name];
-    return percent === undefined ? "" : `${Math.round(percent)}%`;
+    return percent === undefined ? "" : <Share of={percent / 100} />;
   },
 });
+
+function memoryCell(i: Instance): string {
+  const shape = shapeOf(i);
+  return shape === undefined ? "" : memorySize(shape.memory);
+}
+
+const tagTexts = (i: Instance): string[] => labelsOf(i.tags).map(([key, value]) => (value === "" ? key : `${key}=${value}`));
+
+const tagsCell = (i: Instance): VNode => <span title={tagTexts(i).join("\n")}>{tagTexts(i).map((text) => <span key={text} class="tag">{text}</span>)}</span>;
 
 export const columns: Readonly<Record<string, Column>> = {
   name: { title: "Name", kind: "", value: (i) => i.name, cell: nameCell },
   screen: { title: "Screen", kind: "p2", value: () => "", cell: (i) => <Screenshot i={i} /> },
-  id: { title: "ID", kind: "p4", value: (i) => i.id, cell: (i) => <span class="id">{i.id}</span> },
+  id: { title: "ID", kind: "p3", value: (i) => i.id, cell: (i) => <span class="id">{i.id}</span> },
   state: { title: "State", kind: "p2", value: (i) => condition(i).label, cell: stateCell },
   up: { title: "Uptime or reason", kind: "p3 up", value: (i) => (i.state === "running" ? -i.since.getTime() : i.why), cell: uptimeCell },
+  vcpus: { title: "vCPUs", kind: "p2 num", value: (i) => shapeOf(i)?.vcpus },
   cpu: percentage("CPU", "cpu"),
+  ram: { title: "RAM", kind: "p2 num", value: (i) => shapeOf(i)?.memory, cell: memoryCell },
   memory: percentage("Memory", "memory"),
   address: { title: "Private IP", kind: "p2", value: (i) => i.address },
-  public: { title: "Public IP", kind: "p3", value: (i) => i.publicAddress },
+  public: { title: "Public IP", kind: "p4", value: (i) => i.publicAddress },
   host: { title: "Host", kind: "p3 quiet", value: hostOf },
-  zone: { title: "Zone", kind: "p4 quiet", value: (i) => i.zone },
+  zone: { title: "Zone", kind: "p3 quiet", value: (i) => i.zone },
   type: { title: "Type", kind: "p3 quiet", value: (i) => i.type },
+  tags: { title: "Tags", kind: "p3 labels", value: (i) => tagTexts(i).join(" "), cell: tagsCell },
   image: { title: "Image", kind: "p2 quiet", value: (i) => i.image },
   vpc: { title: "VPC", kind: "p2 quiet", value: (i) => i.vpc },
 };

@@ -2,23 +2,26 @@
 import type { VNode } from "preact";
 import { useMemo } from "preact/hooks";
 import { ec2 } from "../data/api.ts";
-import { byNeed, matching, useCloud } from "../data/cloud.ts";
+import { byNeed, matching, useCloud, type Instance } from "../data/cloud.ts";
 import { fleetLink } from "../data/fleet.ts";
 import { useLoaded } from "../data/hooks.ts";
+import { consoleLink } from "../data/instance-actions.ts";
 import { sortedBy } from "../data/sorting.ts";
+import { useShapes } from "../data/type-sizes.ts";
 import { useUtilization } from "../data/utilization.ts";
 import { Imports } from "../parts/jobs.tsx";
-import { Command, Copy } from "../parts/parts.tsx";
+import { Menu } from "../parts/menu.tsx";
+import { Command, Copy, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { setQuery, useRoute } from "../parts/route.ts";
 import { Rows } from "../parts/rows.tsx";
 import { Heading, useChoice, useColumns } from "../parts/sheet.tsx";
 import { words } from "../words.ts";
-import { Actions } from "./instance-actions.tsx";
+import { SelectionActions, usualItems, verbItem } from "./instance-actions.tsx";
 import { columns, hostOf, instancesAsCSV } from "./instance-columns.tsx";
 
 const w = words.instances;
 
-/** Guides the user to launch a first instance, and to get an image first if there is none. */
+/** Guides the user to launch a first instance. */
 export function Empty(): VNode {
   const c = useCloud();
   const someImages = async (r: string): Promise<unknown[]> => (await ec2(r, "DescribeImages", { MaxResults: 5 })).list("imagesSet");
@@ -29,8 +32,8 @@ export function Empty(): VNode {
       <h2>{w.none}</h2>
       {needsImage && <p>{w.needsImage}</p>}
       <div class="row wrap">
-        {!needsImage && <a class="btn main" href="/launch">{w.first}</a>}
-        <a class={needsImage ? "btn main" : "btn"} href="/images">{w.getImage}</a>
+        <a class="btn main" href="/launch">{w.first}</a>
+        <a class="btn" href="/images">{w.getImage}</a>
       </div>
       <p class="quiet">{w.shell}</p>
       <Command text="mica launch debian/12 web" />
@@ -44,19 +47,30 @@ export function Instances(): VNode {
   const find = query.get("find") ?? "", sort = query.get("sort") ?? "";
   const [chosen, toggle, choose] = useChoice();
   const loads = useUtilization();
+  const shapes = useShapes();
+  const [, error, run] = useWork();
   const hasHosts = useMemo(() => c.session?.operator === true || [...c.instances.values()].some((i) => hostOf(i) !== ""), [c.instances]);
   const offered = Object.entries(columns).filter(([key]) => key !== "host" || hasHosts);
-  const [wanted, menu] = useColumns("instances", offered.map(([, col]) => col.title), ["Screen", "Image", "VPC"]);
+  const [wanted, menu] = useColumns("instances", offered.map(([, col]) => col.title), ["Screen", "ID", "Zone", "Type", "Image", "VPC"]);
   const seen = offered.filter(([, col]) => wanted(col.title));
 
   const shown = useMemo(() => {
     const list = [...matching([...c.instances.values()].filter((i) => i.state !== "terminated" || find !== ""), find)].sort(byNeed);
     const by = columns[sort.replace("-", "")]?.value;
     return by === undefined ? list : sortedBy(list, by, sort.startsWith("-"));
-  }, [c.instances, c.hostOf, c.troubles, find, sort, /cpu|memory/.test(sort) && loads]);
+  }, [c.instances, c.hostOf, c.troubles, find, sort, /cpu|memory/.test(sort) && loads, shapes]);
   const selected = shown.filter((i) => chosen.has(i.id)); // hidden rows are never selected
+
+  const rowMenu = (i: Instance): VNode => (
+    <Menu label={words.actionsOf(i.name || i.id)} items={[
+      { name: words.actions.console, to: consoleLink(i) },
+      verbItem("start", i, run),
+      ...usualItems(i, run),
+      verbItem("terminate", i, run),
+    ]} />
+  );
   return (
-    <>
+    <div class="instances">
       <div class="head"><h1>{w.title}</h1><span class="quiet">{w.where}</span>{c.session?.operator === true && <a href={fleetLink()}>{w.allAccounts}</a>}</div>
       <Imports />
       {c.failure !== null && c.instances.size === 0 ? null : c.loaded && c.instances.size === 0 ? <Empty /> : <>
@@ -66,19 +80,23 @@ export function Instances(): VNode {
             <span class="push row"><span class="quiet" role="status">{(c.loaded || shown.length > 0) && w.match(shown.length)}</span>{menu}<span class="p2"><Copy text={() => instancesAsCSV(shown)}>{w.csv}</Copy></span></span>
           </div>
           <div class="tray" hidden={selected.length === 0}>
-            <b>{w.selected(selected.length)}</b><Actions on={selected} />
+            <b>{w.selected(selected.length)}</b>
+            {/* A selection ends with its action, so that the next action does not include these rows by mistake. */}
+            {selected.length > 0 && <SelectionActions on={selected} done={() => choose([])} />}
             <span class="push row p2"><button class="btn plain small" onClick={() => choose(shown.map((i) => i.id))}>{w.all(shown.length)}</button><button class="btn plain small" onClick={() => choose([])}>{w.clear}</button></span>
           </div>
+          <ErrorMessage of={error} />
         </div>
         {shown.length === 0 && c.loaded ? <p class="quiet">{w.noMatch}</p> : (
-          <Rows rows={shown} head={<><td class="choice"><span class="said">{words.sheet.selected}</span></td>{seen.map(([key, col]) => <Heading key={key} name="sort" column={key} title={col.title} kind={col.kind} />)}</>} line={(i, n) => (
+          <Rows rows={shown} head={<><td class="choice"><span class="said">{words.sheet.selected}</span></td>{seen.map(([key, col]) => <Heading key={key} name="sort" column={key} title={col.title} kind={col.kind} />)}<td /></>} line={(i, n) => (
             <tr key={i.id} aria-rowindex={n} aria-selected={chosen.has(i.id)} class={c.changed.has(i.id) ? "changed" : ""}>
               <td><input type="checkbox" class="check" aria-label={words.sheet.select(i.name || i.id)} checked={chosen.has(i.id)} onChange={() => toggle(i.id)} /></td>
               {seen.map(([key, col]) => <td key={key} class={col.kind}>{col.cell?.(i) ?? col.value(i)}</td>)}
+              <td class="num deeds">{rowMenu(i)}</td>
             </tr>
           )} />
         )}
       </>}
-    </>
+    </div>
   );
 }

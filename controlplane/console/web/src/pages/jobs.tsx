@@ -11,7 +11,7 @@ import { jobListWords as w } from "../words/job-list.ts";
 import { Imports } from "./image-imports.tsx";
 import { operatorColumns, operatorRows } from "./jobs-operator.tsx";
 
-function row(region: string, j: AccountJob): Row {
+export function jobRow(region: string, j: AccountJob): Row {
   const title = w.job(j.Kind, j.Name), running = j.State === "running";
   const detail = running ? j.Progress : isCanceled(j.Error) ? "" : j.Error;
   const ofStack = j.Kind === "stack"; // only CloudFormation can cancel such a job
@@ -26,9 +26,9 @@ function row(region: string, j: AccountJob): Row {
   };
 }
 
-const ownColumns = [["Job", "tall reason"], ["State", "tall"], ["Resource", "p2"], ["Started by", "p3"], ["Age", "p2"]] as const;
+export const ownColumns = [["Job", "tall reason"], ["State", "tall"], ["Resource", "p2"], ["Started by", "p3"], ["Age", "p2"]] as const;
 
-const ownRows = async (region: string): Promise<Row[]> => (await listJobs(region)).map((j) => row(region, j));
+const ownRows = async (region: string): Promise<Row[]> => (await listJobs(region)).map((j) => jobRow(region, j));
 
 /** During an upgrade, an older leader can list only the operator account's own jobs. */
 async function allRows(): Promise<Row[]> {

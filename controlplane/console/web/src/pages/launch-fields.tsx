@@ -1,13 +1,10 @@
 /** The sections of the launch form. */
 import type { ComponentChildren, VNode } from "preact";
-import { useCloud } from "../data/cloud.ts";
 import { newKey, pastedKey, type Draft } from "../data/launch-draft.ts";
 import type { Offer } from "../data/launch-offer.ts";
-import { needsOf, subnetOf } from "../data/launch.ts";
-import { sizeLabel, suitable, typedSize, type Size } from "../data/sizes.ts";
+import { subnetOf } from "../data/launch.ts";
 import { Field, Part, Tick } from "../parts/parts.tsx";
-import { words } from "../words.ts";
-import { settingWords, sizeWords } from "../words/instance-settings.ts";
+import { settingWords } from "../words/instance-settings.ts";
 import { ipv6Words } from "../words/ipv6.ts";
 import { launchWords as w } from "../words/launch.ts";
 import { Findings } from "./plan.tsx";
@@ -22,26 +19,8 @@ type TextKey = { [K in keyof Draft]: Draft[K] extends string ? K : never }[keyof
 type Typed = { currentTarget: { value: string } };
 
 /** The attributes that connect an input or a select to a value of the draft. */
-function bind({ draft, set }: Props, key: TextKey, id: string): { class: string; id: string; value: string; onInput: (e: Typed) => void } {
+export function bind({ draft, set }: Props, key: TextKey, id: string): { class: string; id: string; value: string; onInput: (e: Typed) => void } {
   return { class: "input", id, value: draft[key], onInput: (e) => set({ [key]: e.currentTarget.value }) };
-}
-
-function Images({ draft, offer, set }: Props): VNode {
-  if (offer.region === "") return <></>;
-  if (offer.images.length === 0) return <p>{w.noImage} <a href="/images">{w.getImage}</a></p>;
-  const mixed = new Set([...offer.architectures, ...offer.images.map((i) => i.arch)]).size > 1;
-  return (
-    <fieldset class="cards"><legend>{w.image}</legend>
-      {offer.images.map((i) => (
-        <label key={i.id} class="card">
-          <input type="radio" name="image" checked={i.id === draft.image} onChange={() => set({ image: i.id })} />
-          <b class="cut" title={i.name}>{i.name}</b><span class="quiet cut">{i.description || i.id}</span>
-          {i.iso && <span class="quiet">{w.iso}</span>}
-          {mixed && <span class="quiet cut">{offer.architectures.includes(i.arch) ? i.arch : w.noHosts(i.arch)}</span>}
-        </label>
-      ))}
-    </fieldset>
-  );
 }
 
 export function General(p: Props): VNode {
@@ -64,38 +43,6 @@ export function General(p: Props): VNode {
           {(id) => <textarea {...bind(p, "publicKey", id)} class="input editor" rows={3} required spellcheck={false} />}
         </Field>
       )}
-      <Images {...p} />
-    </Part>
-  );
-}
-
-/** The type list and the fields for vCPUs and memory follow each other. `size` is null while those fields are invalid. */
-export function SizeFields(p: Props & { size: Size | null }): VNode {
-  const c = useCloud(), { size, offer } = p;
-  const offered = suitable(offer.sizes, needsOf(p.draft, offer));
-  const sizes = size === null || offered.includes(size) ? offered : [size, ...offered];
-  const open = c.hosts.filter((h) => h.Up && !h.Cordoned && !h.Draining && h.Zone.startsWith(offer.region));
-  const room = (s: Size): string =>
-    (c.hosts.length === 0 || s.dedicated === true || s.gpus ? ""
-      : w.room(open.reduce((n, h) => n + Math.floor(Math.max(0, h.MemoryMiB - h.UsedMemoryMiB) / s.memory), 0)));
-  const select = (e: Typed): void => {
-    const chosen = sizes.find((s) => s.name === e.currentTarget.value);
-    if (chosen !== undefined) p.set(typedSize(chosen));
-  };
-  return (
-    <Part title={w.size}>
-      <div class="pair">
-        <div class="pair even">
-          <Field label={sizeWords.vcpus}>{(id) => <input {...bind(p, "vcpus", id)} type="number" min={1} required />}</Field>
-          <Field label={sizeWords.memory}>{(id) => <input {...bind(p, "memory", id)} placeholder={sizeWords.memoryHelp} required autocomplete="off" />}</Field>
-        </div>
-        <Field label={w.disk}>{(id) => <input {...bind(p, "disk", id)} type="number" min={1} placeholder={w.imageSize} />}</Field>
-      </div>
-      <Field label={words.details.type}>{(id) => (
-        <select class="input" id={id} value={size?.name ?? ""} onInput={select}>
-          {sizes.map((s) => <option key={s.name} value={s.name}>{sizeLabel(s)}{room(s)}</option>)}
-        </select>
-      )}</Field>
     </Part>
   );
 }

@@ -1,21 +1,28 @@
 /** The launch form: its state, its summary and its button. The fields are in launch-fields.tsx. */
 import type { VNode } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { useCloud } from "../data/cloud.ts";
-import { emptyDraft, newKey, pastedKey, startFrom, startIn, type Draft, type Start } from "../data/launch-draft.ts";
+import { ownerText } from "../data/image-choice.ts";
+import { importFromCatalog } from "../data/image-offer.ts";
+import {
+  emptyDraft, forgetLaunchDraft, keepLaunchDraft, newKey, pastedKey, startFrom, startFromKept, startIn, type Draft, type Start,
+} from "../data/launch-draft.ts";
 import { offerOf, type Offer } from "../data/launch-offer.ts";
 import { Launcher, addKey, paramsOf, resolve, saveTemplate, whoReaches, type Resolved } from "../data/launch.ts";
 import { namesOf } from "../data/numbering.ts";
 import { tools, type Order, type Tool } from "../data/tools.ts";
-import { Copy, ErrorMessage, useWork } from "../parts/parts.tsx";
+import { Facts } from "../parts/layout.tsx";
+import { Copy, ErrorMessage, Meter, Part, useWork } from "../parts/parts.tsx";
 import { go, useRoute } from "../parts/route.ts";
 import { words } from "../words.ts";
 import { sizeWords } from "../words/instance-settings.ts";
 import { launchWords as w } from "../words/launch.ts";
 import { AutoStopFields } from "./auto-stop.tsx";
 import { DeviceFields } from "./devices.tsx";
-import { FirstBoot, General, NetworkFields, SizeFields } from "./launch-fields.tsx";
+import { FirstBoot, General, NetworkFields } from "./launch-fields.tsx";
+import { Images } from "./launch-images.tsx";
 import { LANFields } from "./launch-lan.tsx";
+import { SizeFields } from "./launch-size.tsx";
 import { Plan } from "./plan.tsx";
 
 /** The offer until a region's offer is loaded. */
@@ -77,12 +84,21 @@ function Code({ order, draft }: { order: Order; draft: Draft }): VNode {
 function Summary({ draft, offer, resolved, quiet }: { draft: Draft; offer: Offer; resolved: Resolved; quiet: boolean }): VNode | null {
   const { order, size, invalid } = resolved;
   if (invalid !== null) return <ErrorMessage of={invalid} />;
-  if (draft.image === "" || size === null) return null;
+  const image = offer.images.find((i) => i.id === draft.image);
+  if (image === undefined) return offer.region === "" ? null : <p class="why">{w.selectImage}</p>;
+  if (size === null) return null;
+
   const params = paramsOf(addsKey(draft) ? { ...order, key: "" } : order);
   const names = order.numbering === null ? [] : namesOf(order.numbering, order.count);
+  const takes = sizeWords.size(size.vcpus * order.count, size.memory * order.count);
+  const named = `${image.name || image.id} (${ownerText(image)})`;
   return (
     <>
-      <Plan region={offer.region} params={params} names={names} takes={sizeWords.size(size.vcpus * order.count, size.memory * order.count)} quiet={quiet} />
+      {image.origin === "catalog" // the server can plan a launch only from an image that exists
+        ? <><Facts of={[[words.instances.title, order.count], [w.image, named], [w.takes, takes]]} /><p class="why">{w.willImport}</p></>
+        : <Plan region={offer.region} params={params} names={names} image={named} takes={takes} quiet={quiet} />}
+      {image.origin === "shared" && <p class="notice warn">{w.sharedImage}</p>}
+      {(image.origin === "backup" || image.origin === "snapshot") && <p class="notice warn">{w.copiedImage}</p>}
       <p class="why">{whoReaches(draft, offer, order)}</p>
       {draft.key === newKey && <p class="why">{w.saves(`${order.key}.pem`)}</p>}
     </>
@@ -93,34 +109,85 @@ function LaunchForm({ query }: { query: URLSearchParams }): VNode {
   const regions = useCloud().regions;
   const [{ offer, notes }, setStart] = useState<Omit<Start, "values">>({ offer: noOffer, notes: [] });
   const [draft, setDraft] = useState(emptyDraft);
+  const [edited, setEdited] = useState(false);
+  const [restored, setRestored] = useState(false);
+  const [importing, setImporting] = useState<{ name: string; percent: number } | null>(null);
   const [launcher] = useState(() => new Launcher());
+  const [leaving] = useState(() => new AbortController());
   const [busy, error, run] = useWork();
-  const set = (change: Partial<Draft>): void => setDraft((d) => ({ ...d, ...change }));
-  const load = (start: Promise<Start>): void => run(() => start.then((s) => {
-    setStart(s);
-    set(s.values);
-  }));
+
+  const set = (change: Partial<Draft>): void => {
+    setEdited(true);
+    setDraft((d) => ({ ...d, ...change }));
+  };
+  const load = (start: Promise<Start>): void => run(async () => {
+    const loaded = await start;
+    setStart(loaded);
+    setDraft((d) => ({ ...d, ...loaded.values }));
+  });
   const reload = async (): Promise<void> => setStart({ notes, offer: await offerOf(offer.region, draft.image) });
-  useEffect(() => load(startFrom(query)), []);
-  const resolved = resolve(draft, offer, launcher.token.slice(-6)), { order } = resolved, fields = { draft, offer, set };
+  const startOver = (): void => {
+    forgetLaunchDraft(query);
+    setEdited(false);
+    setRestored(false);
+    setDraft(emptyDraft);
+    load(startFrom(query));
+  };
+
+  useEffect(() => {
+    const kept = startFromKept(query);
+    setRestored(kept !== null);
+    load(kept ?? startFrom(query));
+    return () => leaving.abort();
+  }, []);
+  useLayoutEffect(() => {
+    if (edited && offer.region !== "" && launcher.launched.length === 0) keepLaunchDraft(query, offer.region, draft);
+  }, [draft, offer.region]);
+
+  const suffix = launcher.token.slice(-6);
+  const resolved = resolve(draft, offer, suffix);
+  const { order } = resolved;
+  const fields = { draft, offer, set };
   const ready = !busy && draft.image !== "" && resolved.invalid === null;
   const list = `/instances?find=${encodeURIComponent(order.numbering?.prefix.slice(0, -1) ?? order.name)}`;
-  /** Adds the password's hash to the order, and creates its key pair. */
+
+  /** Imports the chosen image if it is from the catalog. The order is resolved again, because the image decides its type and root device. */
+  const withImage = async (): Promise<[Offer, Order]> => {
+    const wanted = offer.images.find((i) => i.id === draft.image);
+    if (wanted?.origin !== "catalog") return [offer, order];
+
+    const progress = (percent: number): void => setImporting({ name: wanted.name, percent });
+    progress(0);
+    const image = await importFromCatalog(offer.region, wanted, progress, leaving.signal).finally(() => setImporting(null));
+    const next = await offerOf(offer.region, image);
+    setStart({ notes, offer: next });
+    set({ image });
+
+    const again = resolve({ ...draft, image }, next, suffix);
+    if (again.invalid !== null) throw again.invalid;
+    return [next, again.order];
+  };
+
+  /** Creates the order's image and key pair, and adds the password's hash. */
   const prepare = async (): Promise<Order> => {
-    const prepared = await launcher.withPassword(order, draft.password);
+    const [current, ordered] = await withImage();
+    const prepared = await launcher.withPassword(ordered, draft.password);
     if (!addsKey(draft)) return prepared;
-    await addKey(offer, order.key, draft);
-    setStart({ notes, offer: { ...offer, keys: [...offer.keys, order.key] } });
-    set({ key: order.key });
+
+    await addKey(current, ordered.key, draft);
+    setStart({ notes, offer: { ...current, keys: [...current.keys, ordered.key] } });
+    set({ key: ordered.key });
     return prepared;
   };
+
   const submit = (e: SubmitEvent): void => {
     e.preventDefault();
     if (ready) run(async () => {
-      await launcher.launch(offer.region, await prepare());
+      await launcher.launch(offer.region, await prepare()).finally(() => launcher.launched.length > 0 && forgetLaunchDraft(query));
       go(launcher.launched.length === 1 ? `/instances/${launcher.launched[0]}` : list);
     });
   };
+
   return (
     <>
       <div class="head"><h1>{w.title}</h1>{regions.length > 1 && (
@@ -129,9 +196,16 @@ function LaunchForm({ query }: { query: URLSearchParams }): VNode {
         </select>
       )}</div>
       {notes.map((note) => <p class="why reason">{note}</p>)}
+      {restored && (
+        <p class="notice row" role="status">
+          {words.form.restored}<button type="button" class="btn small push" disabled={busy} onClick={startOver}>{words.form.startOver}</button>
+        </p>
+      )}
       <form class="launch" onSubmit={submit} onKeyDown={(e) => { if (e.key === "Enter" && e.ctrlKey) e.currentTarget.requestSubmit(); }}>
         <div class="stack form">
-          <General {...fields} /><SizeFields {...fields} size={resolved.size} />
+          <General {...fields} />
+          <Part title={w.image}><Images {...fields} /></Part>
+          <SizeFields {...fields} size={resolved.size} />
           <NetworkFields {...fields}><LANFields {...fields} reload={reload} /></NetworkFields>
           <DeviceFields region={offer.region} chosen={draft.devices} set={(devices) => set({ devices })} />
           <FirstBoot {...fields} />
@@ -140,6 +214,7 @@ function LaunchForm({ query }: { query: URLSearchParams }): VNode {
         <aside class="plan">
           <h2>{w.plan}</h2>
           <Summary draft={draft} offer={offer} resolved={resolved} quiet={error !== null} />
+          {importing !== null && <div class="field" role="status">{w.importing(importing.name)}<Meter share={0} soon={importing.percent / 100} /></div>}
           <ErrorMessage of={error} />
           {error !== null && launcher.launched.length > 0 && <a href={list}>{w.showLaunched}</a>}
           <button class="btn main" disabled={!ready}>{w.go(order.count)} <kbd>Ctrl ⏎</kbd></button>

@@ -25,6 +25,7 @@ interface PlanProps {
   readonly region: string;
   readonly params: Params;
   readonly takes: string;
+  readonly image: string;
   /** The numbered names of several instances, or none. */
   readonly names: readonly string[];
   /** Hides the refusal, because the form already shows an error. */
@@ -32,19 +33,20 @@ interface PlanProps {
 }
 
 /** Shows what the launch would create and where, or why it would fail. */
-export function Plan({ region, params, takes, names, quiet }: PlanProps): VNode {
+export function Plan({ region, params, takes, image, names, quiet }: PlanProps): VNode {
   const [made, error] = useTypedAnswer<LaunchPlan>(`plan/${region}`, form("RunInstances", ec2Version, params));
   return (
     <>
       <dl class="facts">
         <dt>{words.instances.title}</dt><dd>{String(params["MaxCount"])}</dd>
         {names.length > 0 && <><dt>{w.names}</dt><dd>{names.length > 3 ? `${names[0]} … ${names.at(-1)}` : names.join(", ")}</dd></>}
+        <dt>{w.image}</dt><dd>{image}</dd>
         <dt>{w.takes}</dt><dd>{takes}</dd>
         {made !== undefined && <><dt>{words.lists.volumes}</dt><dd>{count(made.volumes)} ({count(made.gib)} GiB in total)</dd><dt>{w.zone}</dt><dd>{made.zone}</dd></>}
         {made?.hosts !== undefined && <><dt>{words.details.host}</dt><dd>{Object.entries(made.hosts).map(([name, n]) => (n > 1 ? `${name} (${n})` : name)).join(", ")}</dd></>}
         {made !== undefined && <PriceFacts of={made.price} />}
       </dl>
-      {made?.why !== undefined && <p class="why">{made.why}</p>}
+      {made?.why !== undefined && <details><summary>{w.whyHost}</summary><p class="why">{made.why}</p></details>}
       {!quiet && <ErrorMessage of={error} />}
     </>
   );

@@ -24,7 +24,7 @@ const w = words.reach;
 
 interface Rule { readonly id: string; readonly group: string; readonly who: string; readonly what: string; readonly ssh: boolean }
 
-async function rulesOf(i: Instance): Promise<readonly Rule[]> {
+export async function rulesOf(i: Instance): Promise<readonly Rule[]> {
   const [groups, rules] = await Promise.all([
     ec2(i.region, "DescribeSecurityGroups", filtered({ "vpc-id": i.vpc })),
     ec2(i.region, "DescribeSecurityGroupRules", filtered({ "group-id": i.groups })),
@@ -48,7 +48,7 @@ async function rulesOf(i: Instance): Promise<readonly Rule[]> {
 }
 
 /** The command that logs in to an instance, with the login user from its own tag or else from its image. */
-function SSH({ i, closed }: { i: Instance; closed: boolean }): VNode | null {
+export function SSH({ i, closed }: { i: Instance; closed: boolean }): VNode | null {
   const load = (): Promise<string> =>
     ec2(i.region, "DescribeImages", { ImageId: [i.image] }).then((n) => n.list("imagesSet")[0]?.tags()["mica:login-user"] ?? "", () => "");
   const [ofImage] = useLoaded(load, [i.region, i.image]);

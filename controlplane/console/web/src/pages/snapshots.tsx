@@ -1,27 +1,18 @@
-/** On an instance's page: its snapshots, the buttons that copy it, and the progress of rollbacks and clones. */
+/** On an instance's page: its snapshots, and the progress of rollbacks and clones. */
 import type { VNode } from "preact";
 import { useCloud, type Instance } from "../data/cloud.ts";
 import { useLoaded } from "../data/hooks.ts";
+import { isSettled } from "../data/instance-actions.ts";
 import { deleteSnapshot, dismissJob, instanceSnapshots, jobsOf, sizeOf } from "../data/instance-snapshots.ts";
 import type { InstanceSnapshot, Job } from "../data/types.gen.ts";
-import { cloneForm, imageForm, rollbackForm, snapshotForm } from "../forms/snapshots.tsx";
+import { cloneForm, rollbackForm, snapshotForm } from "../forms/snapshots.tsx";
+import { FormButton } from "../parts/form-button.tsx";
 import { confirm, openForm } from "../parts/form.ts";
 import { JobNotice } from "../parts/jobs.tsx";
+import { Loading } from "../parts/layout.tsx";
 import { Part, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { moment, since, words } from "../words.ts";
 import { snapshotWords as w } from "../words/storage.ts";
-
-/** The buttons in the page's head. */
-export function CopyActions({ i }: { i: Instance }): VNode | null {
-  if (!["running", "stopped", "failed"].includes(i.state)) return null;
-  return (
-    <>
-      <button class="btn small" onClick={() => openForm(snapshotForm(i))}>{w.snapshot}…</button>
-      <button class="btn small" onClick={() => openForm(cloneForm(i))}>{w.clone}…</button>
-      <button class="btn small" onClick={() => openForm(imageForm(i))}>{w.createImage}…</button>
-    </>
-  );
-}
 
 function SnapshotItem({ i, s }: { i: Instance; s: InstanceSnapshot }): VNode {
   const [busy, error, run] = useWork();
@@ -51,11 +42,10 @@ function SnapshotItem({ i, s }: { i: Instance; s: InstanceSnapshot }): VNode {
 export function Snapshots({ i }: { i: Instance }): VNode {
   const [all, failure] = useLoaded(() => instanceSnapshots(i.region, i.id), [i.id, useCloud().rest], { keep: true });
   return (
-    <Part title={w.title}>
-      <div id="snapshots">
-        {all?.length === 0 && <p class="quiet">{w.none}</p>}
-        <ul class="disks">{all?.map((s) => <SnapshotItem key={s.id} i={i} s={s} />)}</ul>
-      </div>
+    <Part title={w.title} more={isSettled(i) && <span class="push"><FormButton label={w.snapshot} form={() => snapshotForm(i)} /></span>}>
+      {all === undefined && failure === null && <Loading />}
+      {all?.length === 0 && <p class="quiet">{w.none}</p>}
+      <ul class="disks">{all?.map((s) => <SnapshotItem key={s.id} i={i} s={s} />)}</ul>
       <ErrorMessage of={failure} />
     </Part>
   );
@@ -67,11 +57,17 @@ export function Jobs({ i }: { i: Instance }): VNode {
   const pause = (all?: readonly Job[]): number | null => (all === undefined ? 5000 : all.every((job) => job.done) ? null : 500);
   const [jobs, failure] = useLoaded(() => jobsOf(i), [i.id, c.rest], { pause, whileHidden: true });
   const [, undismissed, run] = useWork();
-  const dismiss = (job: Job): void => run(() => dismissJob(i, job).then(() => c.refresh()));
+
+  // Only the newest job can report a success. Dismissing a notice also dismisses the hidden successes, so that none takes its place.
+  const hidden = jobs?.filter((job) => job.done && job.error === "" && job !== jobs.at(-1)) ?? [];
+  const dismiss = (job: Job): void => run(async () => {
+    for (const old of [...hidden, job]) await dismissJob(i, old);
+    c.refresh();
+  });
   const unfinished = "mica:rollback" in i.tags && i.state !== "terminated" && jobs?.every((job) => job.kind !== "rollback") === true;
   return (
     <>
-      {jobs?.map((job) => <JobNotice key={job.id} job={job} dismiss={() => dismiss(job)} />)}
+      {jobs?.filter((job) => !hidden.includes(job)).map((job) => <JobNotice key={job.id} job={job} dismiss={() => dismiss(job)} />)}
       {unfinished && <p class="notice warn">{w.unfinished}</p>}
       <ErrorMessage of={undismissed ?? failure} />
     </>

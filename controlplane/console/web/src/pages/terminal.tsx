@@ -46,7 +46,7 @@ export function GuestHead({ id, tab, state, children }: { id: string; tab: "seri
     return () => section?.removeEventListener("keydown", leave, true);
   }, []);
   const way = (to: string, name: string, here: boolean): VNode => <a href={to} title={w.leave} {...(here ? { "aria-current": "page" as const } : {})}>{name}</a>;
-  return <header ref={head}>{way(`/instances/${id}`, w.serial, tab === "serial")}{way(`/instances/${id}/screen`, words.screen.title, tab === "screen")}<span class="state" role="status">{state}</span><span class="push row">{children}</span></header>;
+  return <header ref={head}>{way(`/instances/${id}/console`, w.serial, tab === "serial")}{way(`/instances/${id}/screen`, words.screen.title, tab === "screen")}<span class="state" role="status">{state}</span><span class="push row">{children}</span></header>;
 }
 
 /** xterm.js writes its styles into style elements, which the CSP blocks. This converts them to the page's own style sheets. */

@@ -1,13 +1,16 @@
 /** A chart over time, with axes, the values under the pointer, and zoom. It is drawn by uPlot. */
 import { Maximize2 } from "lucide";
-import type { VNode } from "preact";
-import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { createContext, type VNode } from "preact";
+import { useContext, useLayoutEffect, useRef, useState } from "preact/hooks";
 import uPlot from "uplot";
 import { useTheme } from "../data/theme.ts";
 import { dateTime, words } from "../words.ts";
 import { chartWords as w } from "../words/charts.ts";
 import { Icon } from "./icon.tsx";
 import { Dialog } from "./parts.tsx";
+
+/** The charts inside belong to something that has stopped, so they have no current value. */
+export const MeasurementEnded = createContext(false);
 
 export interface Line {
   readonly label: string;
@@ -121,8 +124,10 @@ function Figure({ chart, enlarge }: { chart: ChartProps; enlarge?: () => void })
     if (zoomed) plot.current?.redraw();
   }, [JSON.stringify([times.at(-1), lines])]);
 
+  const ended = useContext(MeasurementEnded);
+
   // The newest period may still be empty. An older value is not current, as for a stopped instance.
-  const valueOf = ({ values }: Line): number | null => (pointed === null ? values.slice(-3).findLast((v) => v !== null) : values[pointed]) ?? null;
+  const valueOf = ({ values }: Line): number | null => (pointed !== null ? values[pointed] : ended ? null : values.slice(-3).findLast((v) => v !== null)) ?? null;
   const all = lines.flatMap((line) => line.values.filter((v) => v !== null));
   const time = pointed === null ? undefined : times[pointed];
   const summary = all.length === 0 ? words.graphs.noData : words.graphs.peak(shown(Math.max(...all)));

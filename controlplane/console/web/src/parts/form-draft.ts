@@ -25,5 +25,11 @@ export function takeDraft(key: string): Entered | undefined {
   return draft;
 }
 
+/** What was typed into forms that are whole pages, by address. */
+export const pageDrafts = new Map<string, unknown>();
+
 /** Forgets all drafts, so that the next user of this tab does not see them. */
-export const forgetDrafts = (): void => drafts.clear();
+export function forgetDrafts(): void {
+  drafts.clear();
+  pageDrafts.clear();
+}

@@ -37,7 +37,7 @@ function Select({ field, values, set }: Props<FormField & Choices>): VNode {
     else if (choices !== null && !values.has(field.name)) set("");
   }, [choices, values.has(field.name)]);
   // A select without options is invalid, so the form cannot be submitted while they are loading.
-  const required = choices === null || field.optional !== true && !choices.some((c) => c.value === "");
+  const required = choices === null || field.optional !== true && !choices.some((c) => c.value === "" && c.prompt !== true);
   return (
     <div class="field">
       <label for={idOf(field)}>{field.label}</label>
@@ -61,7 +61,7 @@ function Several({ field, values, set }: Props<FormField & Choices>): VNode {
   return (
     <fieldset class="field" {...helpID(field)}>
       <legend>{field.label}</legend>
-      <div class="choices">{choices?.map((c) => <Tick key={c.value} label={c.label} on={chosen.includes(c.value)} set={() => toggle(c.value)} />)}</div>
+      <div class="choices">{choices?.filter((c) => c.prompt !== true).map((c) => <Tick key={c.value} label={c.label} on={chosen.includes(c.value)} set={() => toggle(c.value)} />)}</div>
       <Help of={field} />
       {choices?.length === 0 && failure === null && <span class="help">{field.none ?? words.form.noChoices}</span>}
       <ErrorMessage of={failure} />

@@ -4,7 +4,8 @@
  */
 import type { ComponentChildren } from "preact";
 
-export interface Choice { readonly value: string; readonly label: string }
+/** A `prompt` has an empty value, and asks the user to choose. A required field does not accept it. */
+export interface Choice { readonly value: string; readonly label: string; readonly prompt?: boolean }
 
 /** Choices, or a function that loads them. It is called again when the region or a field in `dependsOn` changes. */
 export interface Choices {

@@ -25,11 +25,16 @@ export const pages: readonly Page[] = [
 
   page({
     title: "Instances", addresses: ["/instances"], group: "Instances", phone: true, keys: "gi",
-    keywords: "start stop reboot terminate delete vm guest", finds: ["instances"], command: "listing of instances",
+    keywords: "start stop reboot terminate delete vm guest console resize clone notes protection recovery", finds: ["instances"], command: "listing of instances",
     view: "Instances",
   }),
   page({
-    title: "Instance", addresses: ["/instances/{id}", "/instances/{id}/{tab:screen}", "/instances/{id}/{tab:hood}"],
+    title: "Instance",
+    addresses: [
+      "/instances/{id}", "/instances/{id}/{tab:console}", "/instances/{id}/{tab:screen}", "/instances/{id}/{tab:metrics}",
+      "/instances/{id}/{tab:storage}", "/instances/{id}/{tab:network}", "/instances/{id}/{tab:snapshots}",
+      "/instances/{id}/{tab:activity}", "/instances/{id}/{tab:hood}",
+    ],
     parent: "/instances",
     command: "DescribeInstances",
     view: async () => (await import("../pages/instance.tsx")).InstancePage,

@@ -1,7 +1,7 @@
 /** The texts about an instance's size, role and user data, and about access to its serial console. */
-import { count, plural } from "../words.ts";
+import { plural } from "../words.ts";
+import { memorySize } from "./sizes.ts";
 
-const memory = (mib: number): string => (mib >= 1024 && mib % 256 === 0 ? `${count(mib / 1024)} GiB` : `${count(mib)} MiB`);
 const sentence = (text: string): string => text.replace(/^./, (c) => c.toUpperCase()).replace(/\.?$/, ".");
 
 export const sizeWords = {
@@ -9,7 +9,7 @@ export const sizeWords = {
   vcpus: "vCPUs",
   memory: "Memory (GiB)",
   memoryHelp: "Such as 6, 1.5 or 512M",
-  size: (vcpus: number, mib: number) => `${plural(vcpus, "vCPU")}, ${memory(mib)}`,
+  size: (vcpus: number, mib: number) => `${plural(vcpus, "vCPU")}, ${memorySize(mib)}`,
   badVCPUs: "Enter the number of vCPUs as a whole number, such as 3.",
   badMemory: "Enter the memory in GiB or with a unit, such as 6, 1.5 or 512M.",
 };
@@ -51,7 +51,8 @@ export const settingWords = {
   },
   restart: {
     action: (action: string) => `${action} and restart`,
-    warning: (name: string) => `${name} will shut down and start again. Keep this page open until it runs.`,
+    warning: (name: string) => `${name} will shut down and start again.`,
+    keepOpen: "Keep this page open until it runs.",
     address: (address: string) => `Its public address ${address} will change, unless it is an Elastic IP address.`,
     store: "Any data on its instance store disks will be lost.",
     group: (group: string) => `Its scaling group ${group} may terminate and replace it.`,

@@ -1,4 +1,9 @@
+import { count } from "../words.ts";
+
 export function bytes(n: number): string {
   const power = Math.min(4, Math.floor(Math.log2(Math.max(n, 1)) / 10));
   return power === 0 ? `${n} B` : `${(n / 1024 ** power).toFixed(1)} ${"KMGT".charAt(power - 1)}iB`;
 }
+
+/** Formats an instance's memory without rounding. */
+export const memorySize = (mib: number): string => (mib >= 1024 && mib % 256 === 0 ? `${count(mib / 1024)} GiB` : `${count(mib)} MiB`);
