@@ -105,6 +105,7 @@ func New(cfg Config) *Console {
 	mux.HandleFunc("POST "+prefix+"share/{region}", c.signed(c.shareObject))
 	mux.HandleFunc("POST "+prefix+"equivalent", c.signed(c.computing(c.equivalentOf)))
 	mux.HandleFunc("POST "+prefix+"plan/{region}", c.signed(c.computing(c.planLaunch)))
+	mux.HandleFunc("GET "+prefix+"most-cpus/{region}/{arch}", c.signed(c.mostCPUs))
 	mux.HandleFunc("GET "+prefix+"catalog", c.signed(c.listCatalog))
 	mux.HandleFunc("POST "+prefix+"upload/{region}", c.signed(c.uploadImage))
 	mux.HandleFunc("POST "+prefix+"user-data", c.signed(c.computing(checkUserData)))

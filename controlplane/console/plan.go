@@ -104,3 +104,15 @@ func planOf(v store.View, changes []store.Change, operator bool) LaunchPlan {
 	}
 	return p
 }
+
+// mostCPUs responds with the CPUs of a region's largest host, so that the launch form suggests no size above that. Every
+// user may know this number: it says nothing about other accounts, and a refused launch reveals it too.
+func (c *Console) mostCPUs(w http.ResponseWriter, r *http.Request) {
+	most := 0
+	for h := range store.Hosts.List(c.cfg.DB.Stale()) {
+		if h.RunsGuests() && h.Region == r.PathValue("region") && h.Arch == r.PathValue("arch") {
+			most = max(most, h.VCPUs)
+		}
+	}
+	answer(w, most)
+}

@@ -30,11 +30,17 @@ func (b *Browser) openTab(name string) {
 // and protection.
 func TestConsoleInstances(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
-	o := newOwner(t, Start(t, Options{Sim: true, Flags: newImageSite(t).Flags}))
+	o := newOwner(t, Start(t, Options{Sim: true, Flags: append(newImageSite(t).Flags, "--sim-vcpus", "4")}))
 	id := o.launchFromCatalog()
 	o.writeNotes(id)
 	o.actOnMixedSelection(id)
 	o.terminateProtected(id)
+
+	// Another account cannot see the hosts, but its sizes fit them too.
+	amy := o.m.NewAccount("amy").Browser()
+	amy.SignIn()
+	amy.Click("Launch")
+	amy.holds(`[...document.querySelectorAll(".sizes b")].map((b) => parseInt(b.textContent)).join() === "1,2,2,2,4,NaN"`)
 }
 
 func (o *owner) launchFromCatalog() (id string) {

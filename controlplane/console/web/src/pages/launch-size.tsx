@@ -1,7 +1,9 @@
 /** The launch form's choice of a size. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { json } from "../data/api.ts";
 import { useCloud } from "../data/cloud.ts";
+import { useLoaded } from "../data/hooks.ts";
 import { guestMemoryMiB } from "../data/hosts.ts";
 import { capacityFor, fitsAHost, suggestedShapes, type Room, type Shape } from "../data/launch-sizes.ts";
 import { needsOf } from "../data/launch.ts";
@@ -20,7 +22,16 @@ function useRooms(region: string, arch: string): Room[] | null {
 
   return hosts
     .filter((h) => h.Up && !h.Cordoned && !h.Draining && h.Zone.startsWith(region) && h.Arch === arch)
-    .map((h) => ({ cpus: h.VCPUs, memory: guestMemoryMiB(h), free: guestMemoryMiB(h) - h.UsedMemoryMiB }));
+    .map((h) => {
+      const memory = guestMemoryMiB(h) * (h.MemoryPercent || 100) / 100;
+      return { cpus: h.VCPUs, memory, free: memory - h.UsedMemoryMiB };
+    });
+}
+
+/** A user who cannot see hosts learns only the CPUs of the largest host. There is no limit while that number is unknown. */
+function useMostCPUs(region: string, arch: string): number {
+  const [most] = useLoaded(async () => (region === "" ? 0 : json<number>(`most-cpus/${region}/${arch}`)), [region, arch]);
+  return most || Infinity;
 }
 
 /** Free memory says nothing about free GPUs or dedicated cores. */
@@ -59,13 +70,14 @@ export function SizeFields(p: Props & { size: Size | null }): VNode {
   const needs = needsOf(draft, offer);
   const offered = suitable(offer.sizes, needs);
   const rooms = useRooms(offer.region, needs.arch);
+  const mostCPUs = useMostCPUs(offer.region, needs.arch);
   const [wantsOther, setWantsOther] = useState(false);
 
   const typeOf = (s: Shape): Size[] => {
     const found = sizeFor({ type: "", vcpus: String(s.vcpus), memory: memoryText(s.memory) }, offer.sizes, needs, offer.customTypes);
     return found instanceof Error || !(offer.customTypes || offered.includes(found)) ? [] : [found];
   };
-  const suggested = suggestedShapes((s) => typeOf(s).length > 0 && (rooms === null || fitsAHost(s, rooms))).flatMap(typeOf);
+  const suggested = suggestedShapes((s) => typeOf(s).length > 0 && (rooms === null ? s.vcpus <= mostCPUs : fitsAHost(s, rooms))).flatMap(typeOf);
   const other = offer.region !== "" && (wantsOther || !suggested.some((s) => s.name === size?.name));
   const choose = (s: Size): void => {
     setWantsOther(false);

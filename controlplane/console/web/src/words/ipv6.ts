@@ -24,7 +24,7 @@ export const ipv6Words = {
   },
   launch: {
     assign: "Assign an IPv6 address",
-    help: "The ports above are opened only for IPv4. To open a port for IPv6, use the source ::/0 on the instance's page.",
+    help: "The ports above are opened only for IPv4. To open a port for IPv6, use the source ::/0 on the instance's Network tab.",
   },
   instance: {
     title: "IPv6",
