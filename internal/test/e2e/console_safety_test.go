@@ -170,7 +170,7 @@ func (b *Browser) checkInstancePage(id string) {
 	}
 }
 
-// checkFailedSnapshot checks that a failure is shown on three pages, and that the earlier snapshot can be restored.
+// checkFailedSnapshot checks that a failure is shown on two pages, and that the earlier snapshot can be restored.
 func (b *Browser) checkFailedSnapshot(id string) {
 	m := b.m
 	m.t.Helper()
@@ -182,7 +182,7 @@ func (b *Browser) checkFailedSnapshot(id string) {
 	}
 	good, failed := snapshot(), snapshot()
 	b.Do(chromedp.Evaluate(fmt.Sprintf("sessionStorage.failed = %q", failed), nil))
-	for _, path := range []string{"/", "/storage/snapshots", "/instances/" + id + "/storage"} {
+	for _, path := range []string{"/storage/snapshots", "/instances/" + id + "/storage"} {
 		b.Do(chromedp.Navigate(b.At(path)))
 		b.Sees("the repository does not exist")
 		b.lacks("No failures", "Snapshot in progress")

@@ -106,7 +106,7 @@ func TestConsole(t *testing.T) {
 		t.Fatalf("console-login printed %q", code)
 	}
 	b.Do(chromedp.Navigate("about:blank"), chromedp.Navigate(b.At("/#code="+code)))
-	b.Sees("Administration")
+	b.Sees("Hosts")
 	b.SignOut()
 	b.Do(chromedp.Navigate("about:blank"), chromedp.Navigate(b.At("/#code="+code)))
 	b.Sees("Password")
@@ -220,7 +220,8 @@ func (b *Browser) lists(id string) {
 	b.Sees("create-snapshot")
 	b.open("Volume snapshots")
 	snapshots(2) // including the image's snapshot
-	b.Do(chromedp.Click(rows+`[not(.//*[starts-with(@title, "Imported")])]//button[starts-with(., "Delete")]`), chromedp.Click("dialog .danger"))
+	b.ClickInRow("/dev/", "Delete")
+	b.Submit()
 	snapshots(1)
 	b.open("Event history")
 	b.Sees("RunInstances")
@@ -260,7 +261,8 @@ func TestConsoleByKeyboard(t *testing.T) {
 	b.Tab("Port")
 	b.Keys("8080\r")
 	b.Sees("on TCP port 8080")
-	b.Keys("\t/web\r")
+	b.Tab("Open port") // the search key does not work in a field
+	b.Keys("/web\r")
 	b.Sees("Termination protection")
 	terminate := func() {
 		b.Tab("Actions")
