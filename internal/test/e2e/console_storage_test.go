@@ -87,7 +87,7 @@ func (o *owner) restoreDisk() {
 	o.ClickInRow("old files", "Detach…")
 	o.Submit()
 	o.volumeNamed("old files", "<status>available<")
-	o.Sees("Attach…")
+	o.holds(`document.querySelector("tbody").textContent.includes("Attach…")`) // in the row's menu
 	o.Inspect("storage")
 }
 

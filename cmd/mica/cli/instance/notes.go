@@ -7,8 +7,9 @@ import (
 
 // The console stores an instance's notes in up to eight tags, because a tag holds 256 characters. See its data/notes.ts.
 const (
-	tagNotes    = "mica:notes"
-	maxNoteTags = 8
+	tagNotes      = "mica:notes"
+	maxNoteTags   = 8
+	lineSeparator = "\u2028" // a tag cannot contain a line feed
 )
 
 // noteKeys returns the keys that can hold the notes, in order. A user's own tag "Notes" can be their beginning.
@@ -36,5 +37,5 @@ func notesOf(tags map[string]string) []string {
 	if text.Len() == 0 {
 		return nil
 	}
-	return strings.Split(text.String(), "\n")
+	return strings.Split(text.String(), lineSeparator)
 }

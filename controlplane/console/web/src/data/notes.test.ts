@@ -5,7 +5,7 @@ import { labelsOf, maxNotes, noteChanges, notesOf } from "./notes.ts";
 test("long notes continue in further tags, and no character is divided", () => {
   const text = `${"a".repeat(255)}😀\nsecond line`;
   const tags = Object.fromEntries(noteChanges({}, text)?.write ?? []);
-  deepEqual(tags, { "mica:notes": `${"a".repeat(255)}😀`, "mica:notes-2": "\nsecond line" });
+  deepEqual(tags, { "mica:notes": `${"a".repeat(255)}😀`, "mica:notes-2": "\u2028second line" });
   equal(notesOf(tags), text);
 
   deepEqual(noteChanges(tags, "short"), { write: [["mica:notes", "short"]], remove: ["mica:notes-2"] });

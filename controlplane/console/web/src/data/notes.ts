@@ -6,6 +6,9 @@ const firstTag = "mica:notes";
 const tagLength = 256;
 const furtherTags = [2, 3, 4, 5, 6, 7, 8].map((n) => `${firstTag}-${n}`);
 
+/** A tag cannot contain control characters. Unicode's line separator stands for a line break, and a space for the others. */
+const lineSeparator = "\u2028";
+
 export const maxNotes = tagLength * (1 + furtherTags.length);
 
 /** Returns the keys that can hold the notes, in order. A user's own tag "Notes" stays their beginning. */
@@ -14,11 +17,12 @@ export function noteKeys(tags: Tags): string[] {
   return [own ?? firstTag, ...furtherTags];
 }
 
-export const notesOf = (tags: Tags): string => noteKeys(tags).map((key) => tags[key] ?? "").join("");
+export const notesOf = (tags: Tags): string => noteKeys(tags).map((key) => tags[key] ?? "").join("").replaceAll(lineSeparator, "\n");
 
 /** Returns the tags to write and the keys to delete, or null if the text is too long. */
 export function noteChanges(tags: Tags, text: string): { write: [string, string][]; remove: string[] } | null {
-  const characters = [...text]; // a cut must not divide a surrogate pair
+  const storable = text.replace(/\r?\n/g, lineSeparator).replace(/\p{Cc}/gu, " ");
+  const characters = [...storable]; // a cut must not divide a surrogate pair
   if (characters.length > maxNotes) return null;
 
   const parts = noteKeys(tags).map((key, n): [string, string] => [key, characters.slice(n * tagLength, (n + 1) * tagLength).join("")]);
