@@ -11,6 +11,7 @@ import type { Form } from "../parts/form.ts";
 import { Head } from "../parts/head.tsx";
 import { Loading, Nothing, Panel, Tile } from "../parts/layout.tsx";
 import { MachineAccessNotice, openMachineForm } from "../parts/machine-access.tsx";
+import { Condition } from "../parts/mark.tsx";
 import { Menu, type MenuItem } from "../parts/menu.tsx";
 import { ErrorMessage, Part } from "../parts/parts.tsx";
 import { words } from "../words.ts";
