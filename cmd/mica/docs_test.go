@@ -192,11 +192,12 @@ func TestDocumentedCommandsExist(t *testing.T) {
 	}
 }
 
-// notMica lists the documented flags and variables that belong to other programs.
+// notMica lists the documented flags of other programs, and the variables that are not settings.
 var notMica = []string{"--endpoint-url", "--group-names", "--resource-tags", "--wait-time-seconds", "--notification-target-arn",
 	"--capabilities", "--disable-rollback", "--import-existing-resources", "--include-nested-stacks", "--no-notices",
 	"--resources-to-skip", "--retain-resources", "--role-arn", "--url",
-	"MICA_UPDATE", "MICA_SEED", "MICA_SEEDS", "MICA_TEST_STRICT", "MICA_TERRAFORM_MIRROR", "MICA_CI_BASE", "MICA_CACHE", "MICA_AWS_EXAMPLES"}
+	"MICA_UPDATE", "MICA_SEED", "MICA_SEEDS", "MICA_TEST_STRICT", "MICA_TERRAFORM_MIRROR", "MICA_CI_BASE", "MICA_CACHE", "MICA_AWS_EXAMPLES",
+	"MICA_TABLES"}
 
 // TestDocumentedSettingsExist: a flag that is mentioned without a command belongs to some command, and each variable
 // MICA_X has a flag --x.

@@ -18,8 +18,11 @@ func applyGrammar(c *cobra.Command) {
 	addSynonyms(c)
 	acceptYes(c)
 	explainArguments(c)
+	refuseVerbAsName(c)
+	showActivity(c)
 	refuseUnknown(c)
 	completeNames(c)
+	completeFlags(c)
 	unitflag.Extend(c.Flags())
 	unitflag.Extend(c.PersistentFlags())
 }
@@ -110,11 +113,6 @@ func refuseUnknown(c *cobra.Command) {
 		if len(args) == 0 {
 			return c.Help()
 		}
-		hint := ""
-		if like := c.SuggestionsFor(args[0]); len(like) > 0 {
-			hint = fmt.Sprintf("; did you mean %q?", like[0])
-		}
-		return fmt.Errorf("%q has no command %q%s (see %s --help)", c.CommandPath(), args[0], hint, c.CommandPath())
+		return unknownCommand(c, args)
 	}
-	c.SuggestionsMinimumDistance = 2
 }

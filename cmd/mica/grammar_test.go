@@ -44,8 +44,8 @@ func execute(t *testing.T, args ...string) error {
 	r := root()
 	r.SetOut(io.Discard)
 	r.SetErr(io.Discard)
-	r.SetArgs(args)
-	return r.ExecuteContext(t.Context())
+	_, err := run(t.Context(), r, args)
+	return err
 }
 
 func TestGroupsHaveTheSameVerbs(t *testing.T) {
@@ -67,6 +67,10 @@ func TestGroupsHaveTheSameVerbs(t *testing.T) {
 		"explain show":          "each of its commands shows something",
 		"host cpu-model delete": "the model auto restores the default",
 		"mail show":             "the mail server is a setting of each server",
+		"job admin delete":      "a job's record belongs to its account",
+		"port delete":           "a port is closed",
+		"port show":             "the list has all of a rule's settings",
+		"tag show":              "the list has the values",
 		"price delete":          "the price default restores the default",
 		"problem delete":        "a problem ends with its cause",
 		"problem notify show":   "the list has all of a target's settings",
@@ -193,6 +197,7 @@ func TestConfirmations(t *testing.T) {
 		"budget delete": old, "cluster address delete": old, "cluster delete": old, "host device delete": old, "image alias delete": old,
 		"lan delete": old, "offering delete": old, "storage delete": old, "token delete": old,
 		"problem notify delete": "it deletes no data, and `mica problem notify add` undoes it",
+		"tag delete":            "it deletes no data, and `mica tag set` undoes it",
 		"sso group delete":      "it deletes no data, and `mica sso group add` undoes it",
 	}.check(t, "ask with cli.WithYes and cli.AskToProceed", silent)
 	exceptions{

@@ -57,13 +57,23 @@ func main() {
 
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	if cmd, err := root().ExecuteContextC(ctx); err != nil {
+	if cmd, err := run(ctx, root(), os.Args[1:]); err != nil {
 		if status, ok := errors.AsType[cli.ExitStatus](err); ok {
 			os.Exit(int(status))
 		}
 		fmt.Fprintln(os.Stderr, "mica:", cli.AdviseLogin(cmd, err))
 		os.Exit(1)
 	}
+}
+
+// run runs a command line. If it fails, the error names the commands that the user may have meant.
+func run(ctx context.Context, root *cobra.Command, args []string) (*cobra.Command, error) {
+	root.SetArgs(args)
+	cmd, err := root.ExecuteContextC(ctx)
+	if err != nil {
+		err = adviseGuess(root, args, err)
+	}
+	return cmd, err
 }
 
 // root returns the commands of this system.
@@ -80,8 +90,9 @@ func newRoot(here instance.Machine, addMore func(root *cobra.Command)) *cobra.Co
 		network.Commands(), cluster.Commands(), explain.Commands(), profile.Commands(),
 	)...)
 	c.AddCommand(image.Command(), sso.Command(), backup.Command(), backup.PeerCopiesCommand(), bucket.Command(), experiment.Command(),
-		host.InstanceCommand(instance.Verbs()...), volume.Command(host.MoveVolumeCommand()),
+		host.InstanceCommand(instance.Verbs(here)...), volume.Command(host.MoveVolumeCommand()),
 		course.Command(account.CourseProgressCommand()), mail.Command(), advisory.Command(), selftest.Command(), versionCommand())
+	subcommand(c, "job").AddCommand(host.AccountJobsCommand())
 	addMore(c)
 
 	groupCommands(c)

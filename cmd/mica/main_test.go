@@ -89,7 +89,7 @@ func TestMistypedCommandsAreErrors(t *testing.T) {
 	}
 	r := root()
 	r.SetArgs([]string{"image", "improt", "x.qcow2"})
-	if err := r.Execute(); err == nil || !strings.Contains(err.Error(), `did you mean "import"?`) {
+	if err := r.Execute(); err == nil || !strings.Contains(err.Error(), "Did you mean:\n  mica image import ") {
 		t.Error(err)
 	}
 }

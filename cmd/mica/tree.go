@@ -20,8 +20,8 @@ import (
 
 // helpGroups are the headings of mica --help. Every top-level command that is not hidden belongs under one of them.
 var helpGroups = []struct{ title, commands string }{
-	{"Instances", "launch ls show ssh exec password console tunnel stop start restart resize rename rm volume snapshot snapshots rollback " +
-		"clone import export job cd hardware auto-stop"},
+	{instancesGroup, "launch ls show ssh exec cp password console tunnel stop start restart resize rename rm volume snapshot snapshots " +
+		"rollback clone import export job cd hardware auto-stop port tag protect unprotect"},
 	{"Images and access", "image login logout aws-config console-login sso vpc vpn account class quota"},
 	{"Operate the cloud", "status problem cloud-setting host storage replication peer-copies lan instance bucket rebalance encryption cluster token backup mail advisory"},
 	{"Costs", "usage budget price offering advice"},
@@ -30,7 +30,10 @@ var helpGroups = []struct{ title, commands string }{
 	{otherGroup, "course version"},
 }
 
-const otherGroup = "Other commands"
+const (
+	instancesGroup = "Instances"
+	otherGroup     = "Other commands"
+)
 
 func groupCommands(root *cobra.Command) {
 	for _, g := range helpGroups {
@@ -57,10 +60,31 @@ var argumentSources = map[string]cli.Names{
 	"TEMPLATE": experiment.TemplateNames, "EXPERIMENT": experiment.IDs,
 }
 
+// jobSources gives the IDs for the argument JOB, by the command's group.
+var jobSources = map[string]cli.Names{"job": instance.JobIDs, "job admin": host.AccountJobIDs, "cluster job": host.ClusterJobIDs}
+
 // commandSources takes precedence over argumentSources.
 var commandSources = map[string]cli.Names{
-	"mica launch":    func(cmd *cobra.Command) []string { return append(ami.CatalogNames(cmd), ami.Names(cmd)...) },
-	"mica image get": ami.CatalogNames,
+	"mica launch":          launchableImages,
+	"mica instance launch": launchableImages,
+	"mica image get":       ami.CatalogNames,
+}
+
+func launchableImages(cmd *cobra.Command) []string {
+	return append(ami.CatalogNames(cmd), ami.Names(cmd)...)
+}
+
+// completeFlags adds completion to the flags that several commands have. A flag keeps its own completion.
+func completeFlags(c *cobra.Command) {
+	for flag, source := range map[string]cli.Names{"subnet": instance.SubnetNames, "host": host.Names, "job": host.ClusterJobIDs} {
+		cli.CompleteFlag(c, flag, source.Complete)
+	}
+
+	if strings.HasPrefix(pathOf(c), "volume ") {
+		cli.CompleteFlag(c, "type", cli.Choices("gp3", "gp2", "io2", "io1", "st1", "sc1", "standard"))
+	} else if f := c.Flags().Lookup("type"); f != nil && strings.Contains(f.Usage, "instance") {
+		cli.CompleteFlag(c, "type", instance.TypeNames.Complete)
+	}
 }
 
 // completeNames adds completion to a command, unless it has its own.
@@ -71,6 +95,9 @@ func completeNames(c *cobra.Command) {
 	}
 	word, repeats := strings.CutSuffix(words[1], "...")
 	source, ok := commandSources[c.CommandPath()]
+	if strings.Trim(word, "[]") == "JOB" {
+		source, ok = jobSources[pathOf(c.Parent())]
+	}
 	if !ok {
 		if source, ok = argumentSources[word]; !ok {
 			return

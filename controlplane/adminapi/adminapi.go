@@ -343,6 +343,10 @@ func (a *API) instances(r *http.Request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
+	if r.URL.Query().Has("details") {
+		return a.listedInstances(v), nil
+	}
+
 	out := []InstanceView{}
 	for i := range store.Instances.List(v) {
 		out = append(out, a.view(v, i))

@@ -91,7 +91,7 @@ func snapshotView(r store.Reader, p *model.BackupPlan, s *model.Snapshot) Snapsh
 	if state == model.SnapshotCompleted && s.Repository != p.Repository {
 		state, message = model.SnapshotError, "it is not in the repository at "+p.Place
 	} else if state == model.SnapshotCompleted && b != nil && b.Open() {
-		state, message = model.SnapshotPending, "its backup is still in progress"
+		state, message = model.SnapshotPending, AwaitsBackup
 	}
 	out := SnapshotView{Snapshot: s.ID, Backup: s.Backup, Volume: s.Volume, Account: s.Account, SizeGiB: s.SizeGiB, Stored: s.Stored, Made: s.Created, State: string(state), Message: message}
 	out.FileSystem = s.FileSystem
@@ -100,6 +100,9 @@ func snapshotView(r store.Reader, p *model.BackupPlan, s *model.Snapshot) Snapsh
 	}
 	return out
 }
+
+// AwaitsBackup is the message of a snapshot that has been copied, and is pending only because its backup is.
+const AwaitsBackup = "its backup is still in progress"
 
 // probeLimit is how long Status waits for the repository.
 const probeLimit = 10 * time.Second

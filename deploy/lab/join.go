@@ -73,7 +73,7 @@ func (l *Lab) whole(ctx context.Context) error {
 	})
 }
 
-// up reads a host's line of the table that `mica host list` prints.
+// up reads a host's line of the table that `mica host list` prints. Old releases print boxes, and newer ones tabs.
 func up(table, host string) bool {
 	for line := range strings.Lines(table) {
 		if f := strings.Fields(strings.ReplaceAll(line, "│", " ")); len(f) > 3 && f[1] == host {

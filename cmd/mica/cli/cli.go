@@ -111,7 +111,7 @@ func Choices(values ...string) cobra.CompletionFunc {
 	return cobra.FixedCompletions(values, cobra.ShellCompDirectiveNoFileComp)
 }
 
-// CompleteFlag adds completion to a flag that the command has.
+// CompleteFlag adds completion to a flag, unless the command lacks the flag or already completes it.
 func CompleteFlag(c *cobra.Command, flag string, complete cobra.CompletionFunc) {
-	_ = c.RegisterFlagCompletionFunc(flag, complete) // fails only if the flag does not exist
+	_ = c.RegisterFlagCompletionFunc(flag, complete) // fails only in those two cases
 }

@@ -18,6 +18,8 @@ import (
 // Interruptible returns the result of read, or an error if the command is interrupted first. Ctrl-C does not end a
 // read.
 func Interruptible[T any](cmd *cobra.Command, read func() (T, error)) (none T, _ error) {
+	defer PauseActivity()()
+
 	var value T
 	done := make(chan error, 1)
 	go func() {

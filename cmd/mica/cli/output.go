@@ -11,7 +11,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/jedib0t/go-pretty/v6/table"
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/client"
@@ -76,25 +75,6 @@ func Result(cmd *cobra.Command, value any, err error, text func()) error {
 		text()
 	}
 	return nil
-}
-
-// Row is a table's header, or one of its rows.
-type Row = table.Row
-
-// NewTable begins a table, which its method Render prints.
-func NewTable(w io.Writer, header Row) table.Writer {
-	t := table.NewWriter()
-	t.SetOutputMirror(w)
-	t.SetStyle(table.StyleLight)
-	t.AppendHeader(header)
-	return t
-}
-
-// Table prints a table with a row for each item.
-func Table[T any](cmd *cobra.Command, items []T, header Row, row func(T) Row) {
-	t := NewTable(cmd.OutOrStdout(), header)
-	t.AppendRows(Map(items, row))
-	t.Render()
 }
 
 // Lines prints each item with a format that has one verb.

@@ -23,6 +23,7 @@ func (c *API) Volumes(ctx context.Context, filters ...*gen.Filter) ([]*gen.Volum
 
 // AwaitVolume polls a volume until done returns true.
 func (c *API) AwaitVolume(ctx context.Context, id string, done func(*gen.Volume) bool) error {
+	SetActivity("Waiting for the volume %s", id)
 	err := backoff.Quick.Poll(ctx, func() (bool, error) {
 		found, err := c.Volumes(ctx, client.Filter("volume-id", id))
 		if len(found) == 0 || *found[0].State == "error" {

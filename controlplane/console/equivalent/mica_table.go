@@ -106,7 +106,7 @@ var operatorRoutes = map[string]recipe{
 	"POST instances/*/stop": one(func(in input) *command {
 		return mica("instance admin stop", in.ids[0]).from(in, "reason", "force", "ignore-protection")
 	}),
-	"POST account-jobs/*/cancel": one(func(input) *command { return missing }),
+	"POST account-jobs/*/cancel": plain("job admin cancel"),
 
 	"GET jobs":                     plain("cluster job list"),
 	"PATCH hosts/*":                one(func(in input) *command { return hostSettings(mica("host set", in.ids[0]), in) }),

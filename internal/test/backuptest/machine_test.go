@@ -259,7 +259,7 @@ func (m *machine) awaitStatus(server *machine) {
 // tableRows returns the words of each row of the tables in a command's output.
 func tableRows(out string) (rows [][]string) {
 	for line := range strings.Lines(out) {
-		if strings.HasPrefix(line, "│") {
+		if strings.HasPrefix(line, "│") || strings.Contains(line, "\t") { // old releases print boxes into a pipe
 			rows = append(rows, strings.Fields(strings.ReplaceAll(line, "│", " ")))
 		}
 	}

@@ -376,7 +376,7 @@ func TestUpTakesOthers(t *testing.T) {
 	up.Up()
 	up.Ready()
 	c.Wait("three servers again", func(o *cluster.Overview) bool { return all(o) && o.Leader != "server-1" })
-	if out := up.MustCLI("cluster", "members"); !regexp.MustCompile(`host-.* host .* yes `).MatchString(out) {
+	if out := up.MustCLI("cluster", "members"); !regexp.MustCompile(`host-.*\thost\t.*\tyes\s`).MatchString(out) {
 		t.Errorf("the host beside a server is not listed:\n%s", out)
 	}
 	c.launch()

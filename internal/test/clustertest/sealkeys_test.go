@@ -24,7 +24,7 @@ func TestServersShareTheKeyFile(t *testing.T) {
 	first := volume(leader)
 	everywhere := func() bool {
 		out := follower.MustCLI("cluster", "keys")
-		return strings.Contains(out, " seals ") && !strings.Contains(out, "server-") && !strings.Contains(out, "being distributed")
+		return strings.Contains(out, "\tseals\t") && !strings.Contains(out, "server-") && !strings.Contains(out, "being distributed")
 	}
 	testkit.Wait(t, patience, "all servers to have the key", everywhere)
 	follower.MustCLI("cluster", "keys", "rotate")

@@ -60,7 +60,9 @@ func (s *terminal) as(k Keys) *terminal {
 // withEchoSSH replaces ssh by a program that prints its arguments. Simulated instances have no network.
 func (s *terminal) withEchoSSH() *terminal {
 	dir := s.t.TempDir()
-	require.NoError(s.t, os.WriteFile(filepath.Join(dir, "ssh"), []byte("#!/bin/sh\necho \"$@\"\n"), 0o755))
+	for _, program := range []string{"ssh", "scp"} {
+		require.NoError(s.t, os.WriteFile(filepath.Join(dir, program), []byte("#!/bin/sh\necho \"$@\"\n"), 0o755))
+	}
 	return s.with("PATH=" + dir)
 }
 

@@ -143,7 +143,7 @@ func TestImportContinues(t *testing.T) {
 	canceled.Expect("Copying the disks")
 	m.CLI("job", "cancel", *harness.Must(t, m.API(), &jobs.ListJobsRequest{}).Jobs[0].JobId)
 	canceled.Expect("it was canceled")
-	if list := m.CLI("job", "list"); !strings.Contains(list, "│ canceled ") {
+	if list := m.CLI("job", "list"); !strings.Contains(list, "\tcanceled\t") {
 		t.Errorf("the job's state is not canceled:\n%s", list)
 	}
 	testkit.Wait(t, patience, "the blocks to be removed", func() bool {

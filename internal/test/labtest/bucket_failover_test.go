@@ -71,7 +71,7 @@ func (c *twoHosts) copyBucket() (owner, peer string) {
 	})
 	peer = map[string]string{"h1": "h2", "h2": "h1"}[owner]
 
-	onPeer := regexp.MustCompile(`bucket data +│ ` + peer + ` +│`)
+	onPeer := regexp.MustCompile(`bucket data\t` + peer + `\t`)
 	testkit.Wait(c.t, deadline, "the bucket's copy", func() bool { return onPeer.MatchString(c.must(owner, "peer-copies", "status")) })
 	c.must(owner, "peer-copies", "verify")
 	return owner, peer

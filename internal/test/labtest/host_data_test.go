@@ -83,12 +83,12 @@ func TestCommandsForAHostsData(t *testing.T) {
 	mica := harness.CLI(func(args ...string) (string, error) { return w.Mica(t.Context(), "s1", args...) })
 	mica.FollowAdvice(t, "missing volumes", "host restore", "h1", "--yes")
 	w.says("", "start", "db")
-	w.awaitOutput(`db +│ running +│`, "ls")
+	w.awaitOutput(`db\trunning\t`, "ls")
 
 	mica.FollowAdvice(t, "single copies", "backup on", w.BackupPlace())
 
 	// Launches prefer the empty host. They fail there without QEMU's log, and succeed beside db.
-	empty := map[string]string{"h1": "h2", "h2": "h1"}[w.says(`db .* (h[12]) `, "ls")]
+	empty := map[string]string{"h1": "h2", "h2": "h1"}[w.says(`db\t.*\t(h[12])\s`, "ls")]
 	w.on(empty, "mount --mkdir -t tmpfs -o ro none /var/log/libvirt/qemu")
 	for n := range 2 {
 		_, err = harness.Launch(t.Context(), &client.Client{Send: w.Send}, w.Image(false))

@@ -19,6 +19,7 @@ import (
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/compute/runlimit"
 	"github.com/micacloud/mica/controlplane/tenancy/billing/report"
+	"github.com/micacloud/mica/controlplane/tenancy/classes/roster"
 	"github.com/micacloud/mica/internal/base/units"
 )
 
@@ -72,7 +73,10 @@ func completeClass(cmd *cobra.Command, args []string, _ string) ([]string, cobra
 const studentHelp = "Specify a student by account, name, email address, username or student ID."
 
 func findStudent(class adminapi.ClassDetails, text string) (found adminapi.StudentView, err error) {
-	named := func(value string) bool { return value != "" && strings.EqualFold(value, norm.NFC.String(text)) }
+	named := func(value string) bool {
+		value = roster.WithoutMark(value)
+		return value != "" && strings.EqualFold(value, roster.WithoutMark(norm.NFC.String(text)))
+	}
 	for _, s := range class.Students {
 		if !slices.ContainsFunc([]string{s.Account, s.AccountName, s.Name, s.Email, s.Username, s.Number}, named) {
 			continue

@@ -114,6 +114,8 @@ func backupNowCommand() *cobra.Command {
 		Use: "now", Short: "Create a backup now and wait for it", Args: cobra.NoArgs,
 		Long: "Create a backup now and wait for it to finish. The command fails unless the backup is complete.",
 		RunE: func(cmd *cobra.Command, _ []string) error {
+			defer showBackupActivity(cmd)()
+
 			b, err := cli.Post[backup.View](cmd, fmt.Sprintf("/v1/backups/now?full=%t", full), nil)
 			if err == nil && b.State != string(model.BackupComplete) {
 				return fmt.Errorf("%s is %s:%s", b.ID, b.State, indented(b.Reasons))
@@ -167,6 +169,7 @@ func backupVerifyCommand() *cobra.Command {
 				what = "all"
 			}
 
+			cli.SetActivity("Reading and checking the backup")
 			out, err := cli.Post[backup.Verified](cmd, "/v1/backups/verify?volume="+url.QueryEscape(what), nil)
 			if out.Snapshot != "" {
 				return cli.Report(cmd, err, "%s of %s, created at %s, is intact: %d MiB were restored and compared.\n",

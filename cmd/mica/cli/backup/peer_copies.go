@@ -64,7 +64,9 @@ func verifyPeerCopies(cmd *cobra.Command, _ []string) error {
 	}
 
 	return cli.Watch(cmd, adminapi.PathPeerCopies, func(s backup.PeerStatus) (bool, error) {
-		if slices.ContainsFunc(s.Items, func(i backup.PeerItem) bool { return i.Pending && i.Problem == "" }) {
+		pending := slices.DeleteFunc(slices.Clone(s.Items), func(i backup.PeerItem) bool { return !i.Pending || i.Problem != "" })
+		if len(pending) > 0 {
+			cli.SetActivity("Verifying: %d of %d copies are done", len(s.Items)-len(pending), len(s.Items))
 			return false, nil
 		}
 		printPeerCopies(cmd, s)

@@ -21,7 +21,7 @@ import (
 // InstanceCommand returns `mica instance`, with the operator's subcommands and the users' verbs.
 func InstanceCommand(verbs ...*cobra.Command) *cobra.Command {
 	return cli.Group(&cobra.Command{
-		Use: "instance", Short: "List, migrate and adopt instances",
+		Use: "instance", Short: "Manage, migrate and adopt instances",
 	},
 		append(verbs, migrateCommand(), adminCommand(), adoptCommand(), endCommand())...)
 }
@@ -46,16 +46,16 @@ func migrateCommand() *cobra.Command {
 			}
 			if len(m.Volumes) > 0 {
 				cli.Printf(cmd, "moving the volumes of %s from %s to %s\n", m.Instance, m.From, m.To)
-				if !wait {
-					return nil
-				}
-				return followVolumes(cmd, m.To, m.Volumes...)
+			} else {
+				cli.Printf(cmd, "migrating %s from %s to %s, as boot %d (%s)\n", m.Instance, m.From, m.To, m.Epoch, m.Why)
 			}
-			cli.Printf(cmd, "migrating %s from %s to %s, as boot %d (%s)\n", m.Instance, m.From, m.To, m.Epoch, m.Why)
+			if m.Job != "" {
+				cmd.PrintErrf("The migration is %s. It continues if this command ends.\n", m.Job)
+			}
 			if !wait {
 				return nil
 			}
-			return followMove(cmd, m)
+			return followMigration(cmd, m)
 		},
 	}
 	c.Flags().StringVar(&to, "to", "", "name or ID of the destination `host` (default: chosen by the scheduler)")
@@ -64,28 +64,57 @@ func migrateCommand() *cobra.Command {
 	return c
 }
 
-// followMove prints the steps of a migration until the guest runs on its new host.
-func followMove(cmd *cobra.Command, m adminapi.Migration) error {
-	shown := map[string]bool{}
-	return cli.Watch(cmd, cli.Path("/v1/instances", m.Instance, "boots"), func(boots []*model.Boot) (bool, error) {
-		at := slices.IndexFunc(boots, func(b *model.Boot) bool { return b.Epoch == m.Epoch })
-		if at < 0 {
-			return false, fmt.Errorf("instance %s no longer has boot %d; see `mica explain instance %s`",
-				m.Instance, m.Epoch, m.Instance)
-		}
-
-		b := boots[at]
-		for _, s := range b.Steps {
-			if !shown[s.Name] {
-				shown[s.Name] = true
-				cli.Printf(cmd, "  %+8.3fs  %-18s %s\n", s.At.Sub(b.Created).Seconds(), s.Name, s.Detail)
+// followMigration waits for a migration's job. During an upgrade there is no job, so it follows the boot or the volumes.
+func followMigration(cmd *cobra.Command, m adminapi.Migration) error {
+	cli.SetActivity("Migrating %s", m.Instance)
+	steps := moveSteps{cmd: cmd, migration: m, shown: map[string]bool{}}
+	if m.Job != "" {
+		err := followAccountJob(cmd, m.Job, m.Instance, func() {
+			if len(m.Volumes) == 0 {
+				_, _ = steps.print() // the job says how the migration ends
 			}
+		})
+		if err != nil || len(m.Volumes) == 0 {
+			return err
 		}
-		if b.Phase >= model.PhaseEnded {
-			return false, errors.New(b.Reason.Message)
+	}
+
+	if len(m.Volumes) > 0 {
+		return followVolumes(cmd, m.To, m.Volumes...)
+	}
+	return cli.Poll(cmd, steps.print)
+}
+
+// moveSteps is the timeline of the boot that a running instance moves to.
+type moveSteps struct {
+	cmd       *cobra.Command
+	migration adminapi.Migration
+	shown     map[string]bool
+}
+
+// print prints the new steps, and reports whether the guest runs on its new host.
+func (s moveSteps) print() (resumed bool, _ error) {
+	m := s.migration
+	boots, err := cli.Get[[]*model.Boot](s.cmd, cli.Path("/v1/instances", m.Instance, "boots"))
+	if err != nil {
+		return false, err
+	}
+	at := slices.IndexFunc(boots, func(b *model.Boot) bool { return b.Epoch == m.Epoch })
+	if at < 0 {
+		return false, fmt.Errorf("instance %s no longer has boot %d; see `mica explain instance %[1]s`", m.Instance, m.Epoch)
+	}
+
+	b := boots[at]
+	for _, step := range b.Steps {
+		if !s.shown[step.Name] {
+			s.shown[step.Name] = true
+			cli.Printf(s.cmd, "  %+8.3fs  %-18s %s\n", step.At.Sub(b.Created).Seconds(), step.Name, step.Detail)
 		}
-		return shown["resumed"], nil
-	})
+	}
+	if b.Phase >= model.PhaseEnded {
+		return false, errors.New(b.Reason.Message)
+	}
+	return s.shown["resumed"], nil
 }
 
 // MoveVolumeCommand returns `mica volume move`.

@@ -262,10 +262,16 @@ func progress(r io.Reader, total int64) (shown io.Reader, done func()) {
 	if !term.IsTerminal(int(os.Stderr.Fd())) {
 		return progressLines(r, total)
 	}
+
+	resume := cli.PauseActivity()
 	p := mpb.New(mpb.WithOutput(os.Stderr))
 	bar := p.AddBar(max(total, 0), mpb.PrependDecorators(decor.CountersKibiByte("% .1f / % .1f")),
 		mpb.AppendDecorators(decor.AverageSpeed(decor.SizeB1024(0), "% .1f")))
-	return bar.ProxyReader(r), func() { bar.Abort(false); p.Wait() }
+	return bar.ProxyReader(r), func() {
+		bar.Abort(false)
+		p.Wait()
+		resume()
+	}
 }
 
 func progressLines(r io.Reader, total int64) (shown io.Reader, done func()) {

@@ -26,20 +26,25 @@ func Commands(here Machine) []*cobra.Command {
 		launchCommand(here), lsCommand(), showCommand(), resizeCommand(), renameCommand(), sshCommand(), execCommand(), passwordCommand(), consoleCommand(),
 		tunnelCommand(), stopCommand(), startCommand(), restartCommand(), rmCommand(), snapshotCommand(),
 		snapshotsCommand(), rollbackCommand(), cloneCommand(), jobCommand(), cdCommand(), hardwareCommand(),
-		autoStopCommand(),
+		autoStopCommand(), cpCommand(), portCommand(), tagCommand(), protectCommand(), unprotectCommand(),
 	}
 }
 
-// Verbs returns the commands list, show and delete for `mica instance`.
-func Verbs() []*cobra.Command {
+// Verbs returns the users' commands for `mica instance`. Most of them also exist at the top level.
+func Verbs(here Machine) []*cobra.Command {
 	list, show := lsCommand(), showCommand()
 	list.Use, list.Aliases, list.Example = "list", nil, "  mica instance list --json"
 	show.Example = "  mica instance show web"
-	return []*cobra.Command{list, show, cli.WithYes(cli.OnAPI(&cobra.Command{
+	remove := cli.WithYes(cli.OnAPI(&cobra.Command{
 		Use: "delete NAME|ID...", Short: "Permanently delete instances", Args: cobra.MinimumNArgs(1),
 		Long:    "Delete instances as `mica rm` does. Without a terminal, this command needs --yes.",
 		Example: "  mica instance delete web db",
-	}, removeInstances))}
+	}, removeInstances))
+
+	return []*cobra.Command{
+		list, show, remove, launchCommand(here), startCommand(), stopCommand(), restartCommand(), resizeCommand(), renameCommand(),
+		sshCommand(), execCommand(), cpCommand(), consoleCommand(), cloneCommand(), rollbackCommand(), protectCommand(), unprotectCommand(),
+	}
 }
 
 // Machine is what a launch can do on a machine that can run a server. Elsewhere, its fields are nil.
@@ -257,6 +262,7 @@ func removeInstances(cmd *cobra.Command, c *cli.API, names []string) error {
 		return err
 	}
 
+	cli.SetActivity("Deleting %s", cli.Counted(len(all), "instance"))
 	err = eachInstance(all, func(i *gen.Instance) error {
 		return cli.Report(cmd, c.Terminate(ctx, i), "Deleted %s.\n", client.Label(i))
 	})

@@ -34,7 +34,8 @@ func launchCommand(here Machine) *cobra.Command {
 			"A Windows image gets 2 vCPUs, 4G of memory and a disk of at least 64G, unless you choose other sizes.\n\n" +
 			"On a machine where the package is installed but Mica has never run, the command first starts the service.",
 		Example: "  mica launch debian/12 web\n" +
-			"  mica launch ubuntu/24.04 db --cpus 3 --memory 6G --disk 40G --open 22,5432",
+			"  mica launch ubuntu/24.04 db --cpus 3 --memory 6G --disk 40G --open 22,5432\n" +
+			"  mica launch debian/12 worker --count 3 --tag env=test",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return runLaunch(cmd, here, &f, args[0], strings.Join(args[1:], ""))
 		},
@@ -61,6 +62,9 @@ func launchCommand(here Machine) *cobra.Command {
 	c.Flags().StringVar(&f.lan, "lan", "", "`name` of a LAN on which the instance gets a second interface")
 	c.Flags().BoolVar(&f.lanOnly, "lan-only", false,
 		"with --lan: no interface in the VPC, and so no SSH key or user data; for appliances")
+	c.Flags().IntVarP(&f.count, "count", "n", 0,
+		"`number` of instances, which share a security group and get the free names from NAME-1 upward; --json then prints an array")
+	c.Flags().StringArrayVar(&f.tags, "tag", nil, "`tag` of the instance, as KEY=VALUE; can be repeated")
 	f.autoStop.addTo(c)
 	c.Flags().SetNormalizeFunc(func(_ *pflag.FlagSet, name string) pflag.NormalizedName {
 		return pflag.NormalizedName(cli.Either(name == "cloud-init", "user-data", name))
@@ -75,7 +79,8 @@ type launch struct {
 	api   *cli.API
 	image *gen.Image
 	key   *userKey
-	vpc   string // empty for the default VPC
+	vpc   string   // empty for the default VPC
+	names []string // of the instances, with --count
 
 	ipv6Only bool // the subnet has no IPv4
 	hasIPv6  bool // the subnet has an IPv6 block
@@ -103,16 +108,19 @@ func runLaunch(cmd *cobra.Command, here Machine, f *launchFlags, image, name str
 		ami.Query{Name: image, Arch: l.arch, InstanceType: l.instanceType, GetHere: here.GetImage}); err != nil {
 		return err
 	}
-	i, err := l.create(cmd.Context())
+	all, err := l.create(cmd.Context())
 	if err != nil {
 		return err
 	}
-	return l.report(i, f.sshKey != "")
+	if l.count > 0 {
+		return l.reportAll(all, f.sshKey != "")
+	}
+	return l.report(all[0], f.sshKey != "")
 }
 
 // prepare makes the checks and choices that precede the launch. The image comes late, because it may need a download.
 func (l *launch) prepare(ctx context.Context, image ami.Query) (err error) {
-	if l.name != "" {
+	if l.name != "" && l.count == 0 {
 		if err := recipe.CheckName(ctx, l.api.Client, l.name, nil); err != nil {
 			return err
 		}
@@ -142,7 +150,12 @@ func (l *launch) prepare(ctx context.Context, image ami.Query) (err error) {
 	if err := l.prepareWindows(); err != nil {
 		return err
 	}
-	if l.name == "" {
+	if l.count > 0 {
+		l.name = cmp.Or(l.name, nameStem(ptr.Val(l.image.Name)))
+		if l.names, err = numberedNames(ctx, l.api, l.name, l.count); err != nil {
+			return err
+		}
+	} else if l.name == "" {
 		if l.name, err = unusedName(ctx, l.api, nameStem(ptr.Val(l.image.Name))); err != nil {
 			return err
 		}
@@ -168,25 +181,28 @@ func nameStem(text string) string {
 	return cmp.Or(strings.Trim(stem[:min(len(stem), 60)], "-"), "instance")
 }
 
-// create creates the resources and waits for the instance.
-func (l *launch) create(ctx context.Context) (*gen.Instance, error) {
+// create creates the resources and waits for the instances.
+func (l *launch) create(ctx context.Context) ([]*gen.Instance, error) {
 	l.cmd.PrintErrf("Launching %s from %s as %s...\n",
-		l.name, cli.Printable(ptr.Val(l.image.Name)), l.instanceType)
+		cmp.Or(summarize(l.names), l.name), cli.Printable(ptr.Val(l.image.Name)), l.instanceType)
 	if err := l.chooseLANSubnet(ctx); err != nil {
 		return nil, err
 	}
 
 	all, err := recipe.Launch(ctx, l.api.Client, l.options(), cli.Steps(l.cmd))
-	if err != nil {
-		return nil, err
+	if err != nil && len(all) > 0 {
+		return nil, fmt.Errorf("the instances are running, but not all of them got their names; use `mica rename`: %w", err)
 	}
-	return all[0], nil
+	return all, err
 }
 
 // tags returns the instance's tags. Those without a value are not sent.
 func (l *launch) tags() model.Tags {
 	tags := l.autoStop.Clone()
 	tags["Name"], tags[model.TagDevices], tags[model.TagRequirements] = l.name, strings.Join(l.devices, ","), l.requirements
+	if l.count > 0 {
+		tags["Name"] = l.names[0] // until each instance gets its own name
+	}
 	if l.watchdog {
 		tags[model.TagWatchdog] = model.WatchdogReset
 	}
@@ -194,11 +210,13 @@ func (l *launch) tags() model.Tags {
 }
 
 func (l *launch) options() recipe.LaunchOptions {
+	count := int64(max(l.count, 1))
 	request := &gen.RunInstancesRequest{
-		ImageId: l.image.ImageId, InstanceType: &l.instanceType, MinCount: new(int64(1)), MaxCount: new(int64(1)),
+		ImageId: l.image.ImageId, InstanceType: &l.instanceType, MinCount: &count, MaxCount: &count,
 		UserData:          ptr.NonZero(base64.StdEncoding.EncodeToString(l.userData)),
 		TagSpecifications: client.TagSpecs("instance", l.tags()),
 	}
+	request.TagSpecifications[0].Tags = append(request.TagSpecifications[0].Tags, l.userTags...)
 	l.addNetwork(request)
 	if l.diskGiB > 0 {
 		root := &gen.EbsBlockDevice{VolumeSize: new(int64(l.diskGiB)), DeleteOnTermination: new(deletesRoot(l.image))}
@@ -206,6 +224,9 @@ func (l *launch) options() recipe.LaunchOptions {
 	}
 
 	o := recipe.LaunchOptions{Request: request, Role: l.role, UniqueName: l.name, Wait: true}
+	if l.count > 0 {
+		o.UniqueName, o.Names = "", l.names
+	}
 	if !l.lan.only { // an instance that is only on a LAN has no use for a key pair or a security group
 		request.KeyName, o.Key = new(l.key.pairName()), &recipe.LaunchKey{Text: l.key.text(), Source: l.key.file}
 		o.Group = &recipe.LaunchGroup{
@@ -240,7 +261,7 @@ func (l *launch) report(i *gen.Instance, ownKey bool) error {
 	}
 	if !slices.ContainsFunc(l.ports, allowsSSH) {
 		fmt.Fprintln(out,
-			"Port 22 is closed, because --open does not list it. After you open it in the security group, log in with:")
+			"Port 22 is closed, because --open does not list it. After you open it with `mica port open`, log in with:")
 	} else {
 		fmt.Fprintln(out, "Log in with:")
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/cmd/mica/cli"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/client/recipe"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -25,8 +26,8 @@ import (
 
 // launchFlags are the flags of mica launch, as the user typed them.
 type launchFlags struct {
-	devices                  []string
-	cpus                     int
+	devices, tags            []string
+	cpus, count              int
 	memory, disk, open       string
 	instanceType, arch       string
 	userData, sshKey, subnet string
@@ -54,6 +55,8 @@ type launchSpec struct {
 	subnet          string
 	lan             launchLAN
 	autoStop        model.Tags
+	userTags        []*gen.Tag
+	count           int // 0 without --count
 }
 
 func (f *launchFlags) parse(cmd *cobra.Command, name string) (s launchSpec, err error) {
@@ -87,6 +90,13 @@ func (f *launchFlags) parse(cmd *cobra.Command, name string) (s launchSpec, err 
 	if s.autoStop, err = f.autoStop.tags(time.Now()); err != nil {
 		return s, err
 	}
+	if s.userTags, err = parseTags(f.tags); err != nil {
+		return s, fmt.Errorf("--tag: %w", err)
+	}
+	if cmd.Flags().Changed("count") && (f.count < 1 || f.count > maxCount) {
+		return s, fmt.Errorf("--count must be from 1 to %d", maxCount)
+	}
+	s.count = f.count
 	s.devices = f.devices
 	if s.ports, err = parsePorts(f.open); err != nil {
 		return s, fmt.Errorf("--open: %w", err)

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/jedib0t/go-pretty/v6/table"
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/cmd/mica/cli"
@@ -34,6 +33,12 @@ type listedInstance struct {
 	Zone      string    `json:"zone"`
 	Host      string    `json:"host,omitempty"` // only for the operator, on a server
 	Launched  time.Time `json:"launched"`
+
+	// These are set with --all-accounts.
+	Account   string `json:"account,omitempty"`
+	AccountID string `json:"account_id,omitempty"`
+
+	tags map[string]string
 }
 
 func listInstance(i *gen.Instance) listedInstance {
@@ -41,7 +46,7 @@ func listInstance(i *gen.Instance) listedInstance {
 		Name: client.Name(i), ID: *i.InstanceId, Type: ptr.Val(i.InstanceType), Image: ptr.Val(i.ImageId),
 		State: client.State(i), Reason: ptr.Val(ptr.Val(i.StateReason).Message),
 		Zone: ptr.Val(ptr.Val(i.Placement).AvailabilityZone), Launched: ptr.Val(i.LaunchTime),
-		PublicIP: ptr.Val(i.PublicIpAddress), IPv6: ptr.Val(i.Ipv6Address),
+		PublicIP: ptr.Val(i.PublicIpAddress), IPv6: ptr.Val(i.Ipv6Address), tags: tagsOf(i),
 	}
 	// An instance that is only on a LAN does not use its private address.
 	if ptr.Val(i.OutpostArn) == "" || len(i.NetworkInterfaces) != 1 {
@@ -51,43 +56,85 @@ func listInstance(i *gen.Instance) listedInstance {
 }
 
 func lsCommand() *cobra.Command {
-	c := cli.OnAPI(&cobra.Command{
+	var f listFilter
+	c := cli.WithJSON(&cobra.Command{
 		Use: "ls", Aliases: []string{"list"}, Short: "List your instances", Args: cobra.NoArgs,
 		Example: "  mica ls\n" +
+			"  mica ls --name 'web-*' --state running --tag env=prod -q\n" +
 			"  mica ls --profile lab --json",
-	}, listInstances)
-	c.Flags().BoolP("all", "a", false, "include recently terminated instances")
-	return cli.WithJSON(c)
+		RunE: func(cmd *cobra.Command, _ []string) error { return listInstances(cmd, f) },
+	})
+	f.addTo(c)
+	c.Flags().BoolP("all-accounts", "A", false, "list the instances of all accounts and regions; for the operator")
+	c.Flags().BoolP("quiet", "q", false, "print only the IDs")
+	c.MarkFlagsMutuallyExclusive("quiet", "json")
+	return cli.WithProfile(c)
 }
 
-func listInstances(cmd *cobra.Command, c *cli.API, _ []string) error {
-	filters := []*gen.Filter{client.Live()}
-	filters[0].Values = append(filters[0].Values, "shutting-down")
-	if cli.Bool(cmd, "all") {
-		filters = nil
+func listInstances(cmd *cobra.Command, f listFilter) (err error) {
+	if err := f.check(cmd); err != nil {
+		return err
 	}
-	found, err := c.Instances(cmd.Context(), filters...)
+	if f.host != "" {
+		if f.host, err = findHost(cmd, f.host); err != nil {
+			return err
+		}
+	}
+
+	var rows []listedInstance
+	none := "No account has an instance."
+	if cli.Bool(cmd, "all-accounts") {
+		rows, err = instancesOfAllAccounts(cmd)
+	} else {
+		rows, none, err = ownInstances(cmd, f.host != "")
+	}
 	if err != nil {
 		return err
 	}
 
-	var rows []listedInstance
-	statuses, hosts := instanceStatuses(cmd.Context(), c), hostsOfInstances(cmd)
+	rows = f.apply(rows)
+	slices.SortFunc(rows, func(a, b listedInstance) int {
+		return cmp.Or(cmp.Compare(a.Account, b.Account), cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID))
+	})
+
+	return cli.Result(cmd, rows, nil, func() {
+		switch {
+		case cli.Bool(cmd, "quiet"):
+			cli.Lines(cmd.OutOrStdout(), "%s", cli.Map(rows, func(i listedInstance) string { return i.ID }))
+		case len(rows) == 0:
+			cmd.PrintErrln(cli.Either(f.narrows(), "No instance matches the filters.", none))
+		default:
+			printInstances(cmd, rows)
+		}
+	})
+}
+
+// ownInstances returns the caller's instances, and the message for an empty list. With needsHosts, unknown hosts are an error.
+func ownInstances(cmd *cobra.Command, needsHosts bool) (rows []listedInstance, none string, _ error) {
+	c, err := cli.NewAPI(cmd)
+	if err != nil {
+		return nil, "", err
+	}
+	found, err := c.Instances(cmd.Context())
+	if err != nil {
+		return nil, "", err
+	}
+
+	var hosts map[string]string
+	if !needsHosts {
+		hosts = hostsOfInstances(cmd)
+	} else if hosts, err = readHostsOfInstances(cmd, 1); err != nil {
+		return nil, "", err
+	}
+
+	statuses := instanceStatuses(cmd.Context(), c)
 	for _, i := range found {
 		row := listInstance(i)
 		row.Host = hosts[row.ID]
 		row.setStatus(statuses[row.ID])
 		rows = append(rows, row)
 	}
-	slices.SortFunc(rows, func(a, b listedInstance) int {
-		return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID))
-	})
-
-	if len(rows) == 0 && !cli.WantsJSON(cmd) {
-		cmd.PrintErrf("You have no instances in %s. Create one with `mica launch debian/12 NAME`.\n", c.Region)
-		return nil
-	}
-	return cli.Result(cmd, rows, nil, func() { printInstances(cmd, rows) })
+	return rows, "You have no instances in " + c.Region + ". Create one with `mica launch debian/12 NAME`.", nil
 }
 
 // instanceStatuses returns the status of each running instance. An instance whose host does not work is impaired too. A user
@@ -116,11 +163,17 @@ func (i *listedInstance) setStatus(status model.Status) {
 // socket answers.
 func hostsOfInstances(cmd *cobra.Command) map[string]string {
 	defer cli.Limit(cmd, 2*time.Second)()
-	hosts, _ := cli.Get[[]model.Host](cmd, "/v1/hosts")
-	if len(hosts) < 2 {
-		return nil
+	hosts, _ := readHostsOfInstances(cmd, 2) // users may not ask
+	return hosts
+}
+
+// readHostsOfInstances returns nothing for a cloud with fewer than minHosts hosts.
+func readHostsOfInstances(cmd *cobra.Command, minHosts int) (map[string]string, error) {
+	hosts, err := cli.Get[[]model.Host](cmd, "/v1/hosts")
+	if len(hosts) < minHosts {
+		return nil, err
 	}
-	instances, _ := cli.Get[[]operator.InstanceView](cmd, "/v1/instances")
+	instances, err := cli.Get[[]operator.InstanceView](cmd, "/v1/instances")
 
 	names, out := map[string]string{}, map[string]string{}
 	for _, h := range hosts {
@@ -129,24 +182,25 @@ func hostsOfInstances(cmd *cobra.Command) map[string]string {
 	for _, i := range instances {
 		out[i.ID] = names[i.Host]
 	}
-	return out
+	return out, err
 }
 
 // printInstances prints the table, and below it the reason of each instance that Mica stopped or terminated.
 func printInstances(cmd *cobra.Command, rows []listedInstance) {
-	header := cli.Row{"name", "state", "public ip", "private ip", "ipv6", "type", "zone", "id", "host"}
+	header := cli.Row{"name", "state", "public ip", "private ip", "ipv6", "type", "zone", "id", "host", "account"}
 	t := cli.NewTable(cmd.OutOrStdout(), header)
-	hasIPv6 := slices.ContainsFunc(rows, func(i listedInstance) bool { return i.IPv6 != "" })
-	hasHosts := slices.ContainsFunc(rows, func(i listedInstance) bool { return i.Host != "" })
-	t.SetColumnConfigs([]table.ColumnConfig{{Name: "ipv6", Hidden: !hasIPv6}, {Name: "host", Hidden: !hasHosts}})
 	for _, i := range rows {
 		if i.Impaired || i.Status == string(model.StatusInitializing) {
 			i.State += " (" + i.Status + ")"
 		}
 		t.AppendRow(cli.Row{cli.Printable(i.Name), i.State, i.PublicIP, i.PrivateIP, i.IPv6, i.Type, i.Zone,
-			i.ID, i.Host})
+			i.ID, i.Host, cli.Printable(i.Account)})
+	}
+	for _, column := range []string{"ipv6", "host", "account"} {
+		t.OmitIfEmpty(column)
 	}
 	t.Render()
+
 	for _, i := range rows {
 		if strings.HasPrefix(i.Reason, "Server.") {
 			cli.Printf(cmd, "%s: %s\n", cli.Printable(cmp.Or(i.Name, i.ID)), cli.Printable(i.Reason))

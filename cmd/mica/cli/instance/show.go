@@ -49,7 +49,7 @@ type shownVolume struct {
 
 func showCommand() *cobra.Command {
 	c := cli.WithJSON(&cobra.Command{
-		Use: "show NAME|ID", Short: "Show an instance's state, size, addresses, volumes and tags", Args: cobra.ExactArgs(1),
+		Use: "show NAME|ID", Short: "Show an instance's state, size, addresses, volumes, tags and protection", Args: cobra.ExactArgs(1),
 		Example: "  mica show web",
 	})
 	return onInstance(c, func(api *cli.API, i *gen.Instance, _ []string) error {
@@ -63,7 +63,7 @@ func describe(cmd *cobra.Command, api *cli.API, i *gen.Instance) shownInstance {
 	out := shownInstance{
 		listedInstance: listInstance(i), CPUs: ptr.Val(cpu.CoreCount) * ptr.Val(cpu.ThreadsPerCore), Arch: ptr.Val(i.Architecture),
 		VPC: ptr.Val(i.VpcId), Subnet: ptr.Val(i.SubnetId), KeyPair: ptr.Val(i.KeyName), Role: ptr.Val(ptr.Val(i.IamInstanceProfile).Arn),
-		Groups: []shownGroup{}, Volumes: []shownVolume{}, Tags: map[string]string{},
+		Groups: []shownGroup{}, Volumes: []shownVolume{}, Tags: tagsOf(i),
 	}
 	out.Host = hostsOfInstances(cmd)[out.ID]
 	out.setStatus(instanceStatuses(ctx, api)[out.ID])
@@ -74,9 +74,7 @@ func describe(cmd *cobra.Command, api *cli.API, i *gen.Instance) shownInstance {
 	for _, g := range i.SecurityGroups {
 		out.Groups = append(out.Groups, shownGroup{ptr.Val(g.GroupName), *g.GroupId})
 	}
-	for _, tag := range i.Tags {
-		out.Tags[*tag.Key] = ptr.Val(tag.Value)
-	}
+
 	out.Notes = notesOf(out.Tags)
 	if asJSON, _ := cmd.Flags().GetBool("json"); !asJSON { // a program gets every tag
 		for _, key := range noteKeys(out.Tags) {

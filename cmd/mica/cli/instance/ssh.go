@@ -32,6 +32,13 @@ func (o *sshOptions) addLoginFlags(c *cobra.Command) {
 		"private key `file` (default: the key in ~/.ssh that mica launch used)")
 }
 
+func (o *sshOptions) addRouteFlags(c *cobra.Command) {
+	c.Flags().BoolVar(&o.tunnel, "tunnel", false,
+		"connect through an Instance Connect Endpoint even if the instance has a public address")
+	c.Flags().DurationVar(&o.wait, "wait", 5*time.Minute,
+		"how long to wait for the SSH server of an instance that has just started")
+}
+
 func sshCommand() *cobra.Command {
 	var o sshOptions
 	c := &cobra.Command{
@@ -47,10 +54,7 @@ func sshCommand() *cobra.Command {
 		RunE: func(cmd *cobra.Command, args []string) error { return logIn(cmd, o, args[0], args[1:]) },
 	}
 	o.addLoginFlags(c)
-	c.Flags().BoolVar(&o.tunnel, "tunnel", false,
-		"connect through an Instance Connect Endpoint even if the instance has a public address")
-	c.Flags().DurationVar(&o.wait, "wait", 5*time.Minute,
-		"how long to wait for the SSH server of an instance that has just started")
+	o.addRouteFlags(c)
 	return cli.WithProfile(c)
 }
 

@@ -102,6 +102,7 @@ func createSnapshot(cmd *cobra.Command, api *cli.API, v *gen.Volume, args []stri
 		return err
 	}
 
+	cli.SetActivity("Taking the snapshot %s", *begun.SnapshotId)
 	var s listedSnapshot
 	err = cli.Poll(cmd, func() (_ bool, err error) {
 		s, err = findSnapshot(ctx, api, *begun.SnapshotId)

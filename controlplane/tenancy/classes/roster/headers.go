@@ -71,6 +71,14 @@ var (
 	unavailable  = vocabulary(map[bool]string{true: `no, nein, non, não, nee`})
 )
 
+// Moodle's gradebook can include suspended students. It then has a column Suspended, whose cells are empty or the word for yes.
+// Its list of participants has the same word as a status.
+var (
+	suspended     = vocabulary(map[bool]string{true: `suspended, gesperrt, suspendu, suspendido, suspendida, suspenso, sospeso, geschorst`})
+	statusHeaders = vocabulary(map[bool]string{true: `status, enrolment status, enrollment status, statut, estatus, estado, stato`})
+	notSet        = vocabulary(map[bool]string{true: `0, false, n`})
+)
+
 // gradebookLabels has the labels of the rows that describe the assignments in Google Classroom's grades.
 var gradebookLabels = vocabulary(map[bool]string{true: `date, points, class average, datum, punkte, fecha, puntos`})
 

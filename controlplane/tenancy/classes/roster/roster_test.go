@@ -38,6 +38,11 @@ func TestLayouts(t *testing.T) {
 		{"Moodle participants", "\"First name\",\"Last name\",\"Email address\",Groups\nAa,One,a@x.test,\"A, B\"\nBb,Two,b@x.test,\n", two},
 		{"Moodle grades", `"First name",Surname,"ID number",Institution,Department,"Email address","Course total"` +
 			"\nAa,One,0071,,,a@x.test,-\n", "Aa One|a@x.test||0071"},
+		{"Moodle's suspended students", `"First name","Last name","ID number","Email address",Suspended,"Course total (Real)"` +
+			"\nAa,One,,a@x.test,,-\nCc,Three,,c@x.test,Yes,-\nBb,Two,,b@x.test,,-\n", two},
+		{"suspended as a status", "Name,Email,Status\nAa One,a@x.test,Active\nCc Three,c@x.test,Suspended\nBb Two,b@x.test,\n", two},
+		{"Brightspace", "OrgDefinedId,Username,Last Name,First Name,End-of-Line Indicator\n#00246,#aone,One,Aa,#\n#,#btwo,Two,Bb,#\n" +
+			"246,aone,One,Aa,#\n", "Aa One||aone|00246 / Bb Two||btwo"},
 		{"Canvas", "Student,ID,SIS User ID,SIS Login ID,Section,Quiz (7)\n,,,,,Manual Posting\n    Points Possible,,,,,10.00\n" +
 			"\"One, Aa\",51,U1001,aone,S1,9\n\"Student, Test\",52,,0f3a9c,S1,\n", "One, Aa||aone|U1001"},
 		{"Blackboard", encoded(t, "utf-16le", "\ufeff\"Last Name\"\t\"First Name\"\t\"Username\"\t\"Student ID\"\t\"Availability\"\n"+

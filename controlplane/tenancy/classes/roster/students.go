@@ -30,15 +30,20 @@ func isEmail(cell string) bool { return strings.Contains(cell, "@") && mailbox.M
 func hasEmail(r row) bool { return slices.ContainsFunc(r.cells, isEmail) }
 
 // Key returns a student in the form in which two rosters are compared. It ignores case, the order of a name's parts,
-// and the leading zeros that spreadsheets remove.
+// Brightspace's mark, and the leading zeros that spreadsheets remove.
 func Key(s model.Student) model.Student {
 	fold := cases.Fold().String
 	parts := strings.Fields(strings.ReplaceAll(fold(s.Name), ",", " "))
 	slices.Sort(parts)
 	return model.Student{
-		Name: strings.Join(parts, " "), Email: fold(s.Email), Username: fold(s.Username), Number: strings.TrimLeft(fold(s.Number), "0"),
+		Name: strings.Join(parts, " "), Email: fold(s.Email),
+		Username: fold(WithoutMark(s.Username)), Number: strings.TrimLeft(fold(WithoutMark(s.Number)), "0"),
 	}
 }
+
+// WithoutMark removes the # that Brightspace's exports put before an ID or a username, so that spreadsheets treat it as text.
+// Older releases stored the mark.
+func WithoutMark(value string) string { return strings.TrimPrefix(value, "#") }
 
 // Merge returns s with its empty fields taken from other.
 func Merge(s, other model.Student) model.Student {
@@ -53,6 +58,7 @@ func (r *Roster) readStudents(t *table) error {
 	canvas := t.has(rowID) && slices.Contains(t.header.cells, "SIS Login ID")
 	canvasRoster := slices.Contains(t.header.cells, "Student SIS ID")
 	available := slices.IndexFunc(t.header.cells, func(header string) bool { return availability[headerKey(header)] })
+	isSuspended := t.suspension()
 	for _, row := range t.rows {
 		reason := t.skipReason(row)
 		if canvasRoster && Key(model.Student{Name: t.name(row)}).Name == "student test" {
@@ -60,6 +66,9 @@ func (r *Roster) readStudents(t *table) error {
 		}
 		if available >= 0 && unavailable[headerKey(row.cell(available))] {
 			reason = "the course is not available to this student"
+		}
+		if isSuspended(row) && reason == "" {
+			reason = "the file marks this student as suspended"
 		}
 		if canvas && (t.get(row, rowID) == "" || Key(model.Student{Name: t.name(row)}).Name == "student test") {
 			reason = "Canvas adds this row to every gradebook"
@@ -83,6 +92,23 @@ func (r *Roster) readStudents(t *table) error {
 		}
 	}
 	return nil
+}
+
+// suspension returns a test for the rows that have a mark in the column Suspended, or the status Suspended.
+func (t *table) suspension() func(row) bool {
+	mark := slices.IndexFunc(t.header.cells, func(header string) bool { return suspended[headerKey(header)] })
+	status := slices.IndexFunc(t.header.cells, func(header string) bool { return statusHeaders[headerKey(header)] })
+
+	return func(r row) bool {
+		if status >= 0 && suspended[headerKey(r.cell(status))] {
+			return true
+		}
+		if mark < 0 {
+			return false
+		}
+		value := headerKey(r.cell(mark))
+		return value != "" && !unavailable[value] && !notSet[value]
+	}
 }
 
 // skipReason says why a row is not a student, or returns "".
@@ -148,7 +174,7 @@ func (t *table) name(r row) string {
 
 func (t *table) student(r row) (model.Student, error) {
 	code := func(f Field) string { return strings.TrimPrefix(width.Fold.String(t.get(r, f)), "'") }
-	s := model.Student{Name: t.name(r), Email: code(Email), Username: code(Username), Number: code(Number)}
+	s := model.Student{Name: t.name(r), Email: code(Email), Username: WithoutMark(code(Username)), Number: WithoutMark(code(Number))}
 	for _, value := range []string{s.Name, s.Email, s.Username, s.Number} {
 		if utf8.RuneCountInString(value) > maxValue {
 			return s, fmt.Errorf("the value that begins with %.30q is longer than %d characters", value, maxValue)
