@@ -54,7 +54,8 @@ func TestGroupsHaveTheSameVerbs(t *testing.T) {
 	withoutItems := exceptions{
 		"cluster address": "a cluster has one address", "cluster authority": "a cluster has one CA", "encryption": setting,
 		"explain": reports, "lab": "a machine has one lab", "log": "a cluster has one log", "mail": reports, "peer-copies": setting,
-		"rebalance": setting, "replication": setting, "sso": "a cloud has one provider", "storage ceph": "a cloud has one Ceph cluster",
+		"instance admin": "`mica ls --all-accounts` lists the instances",
+		"rebalance":      setting, "replication": setting, "sso": "a cloud has one provider", "storage ceph": "a cloud has one Ceph cluster",
 	}
 	missingVerbs := exceptions{
 		"backup delete":         "backups expire by their schedule",
@@ -67,6 +68,7 @@ func TestGroupsHaveTheSameVerbs(t *testing.T) {
 		"explain show":          "each of its commands shows something",
 		"host cpu-model delete": "the model auto restores the default",
 		"mail show":             "the mail server is a setting of each server",
+		"instance admin show":   "`mica explain instance` shows an instance of any account",
 		"job admin delete":      "a job's record belongs to its account",
 		"port delete":           "a port is closed",
 		"port show":             "the list has all of a rule's settings",

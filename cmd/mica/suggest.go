@@ -74,11 +74,14 @@ func suggestions(group *cobra.Command, words []string) []*cobra.Command {
 		return []*cobra.Command{c}
 	}
 
+	if meant := bestMatches(root, known, words, means); len(meant) > 0 {
+		return commandsOf(meant)
+	}
+
 	// virsh joins a noun and a verb, as in snapshot-list.
-	for _, guess := range [][]string{words, slices.Concat(strings.Split(words[0], "-"), words[1:])} {
-		if meant := bestMatches(root, known, guess, means); len(meant) > 0 {
-			return commandsOf(meant)
-		}
+	parts := strings.Split(words[0], "-")
+	if meant := bestMatches(root, known, parts, means); len(meant) > 0 && meant[0].words >= len(known)+2 {
+		return commandsOf(meant)
 	}
 
 	// A typo says too little about the user's intention to offer a command that destroys.

@@ -32,7 +32,7 @@ func TestGuessesLeadToCommands(t *testing.T) {
 		"add node":                  "token create",
 		"host reboot h1":            "host maintain",
 		"vm":                        "instance",
-		"vm shutdown web":           "stop",
+		"vm shutdown web":           "instance stop",
 		"instance create":           "instance launch",
 		"instance snapshot":         "snapshot",
 		"server list":               "instance list",

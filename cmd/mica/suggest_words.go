@@ -18,9 +18,9 @@ var foreignWords = map[string]string{
 
 	"create": "launch", "new": "launch create add", "boot": "launch start", "define": "import",
 	"shutdown": "stop", "poweroff": "stop", "halt": "stop", "poweron": "start",
-	"reboot": "restart", "destroy": "stop delete", "undefine": "delete", "del": "delete", "terminate": "delete",
+	"reboot": "restart", "reset": "restart", "destroy": "stop delete", "undefine": "delete", "del": "delete", "terminate": "delete",
 	"info": "show", "dominfo": "show", "describe": "show", "inspect": "show", "config": "show", "ps": "list",
-	"move": "migrate", "mv": "migrate move rename", "migrate": "move", "evacuate": "drain",
+	"move": "migrate", "mv": "migrate move rename", "evacuate": "drain",
 	"copy": "clone cp", "scp": "cp", "file": "cp", "push": "cp", "pull": "cp",
 	"shell": "ssh", "terminal": "console", "vnc": "console",
 	"revert": "rollback", "restore": "rollback", "extend": "resize", "grow": "resize", "setmem": "resize", "setvcpus": "resize",
@@ -35,6 +35,6 @@ var foreignPhrases = map[string]string{
 	"backup create": "backup now", "backup run": "backup now", "backup start": "backup now",
 	"port add": "port open", "port create": "port open", "port delete": "port close", "port remove": "port close", "port rm": "port close",
 	"tag add": "tag set", "tag create": "tag set",
-	"reset": "restart", "instance reset": "restart", "instance status": "show",
+	"volume migrate": "volume move", "instance status": "show",
 	"listsnapshot": "snapshot list", "delsnapshot": "snapshot delete", "importdisk": "import", "importovf": "import",
 }

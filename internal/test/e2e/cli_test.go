@@ -271,7 +271,7 @@ func listsAndCompletion(t *testing.T, server *terminal) {
 	}
 	for command, want := range map[string]string{
 		"ssh": "web", "stop tiny": "web", "console": "web", "host drain": "sim-001", "instance migrate web --to": "sim-002",
-		"quota list": "red", "launch": "tiny", "image get": "debian/12",
+		"quota list": "red", "launch": "tiny", "image get": "debian/12", "launch tiny --type": "t3.micro", "instance resize web --type": "t3.micro",
 	} {
 		server.prints(want+"\n", slices.Concat([]string{"__complete"}, strings.Fields(command), []string{""})...)
 	}

@@ -26,7 +26,7 @@ func adminCommand() *cobra.Command {
 		instanceActionCommand("start", "Start an instance of any account", &in),
 		stop,
 		instanceActionCommand("reboot", "Reboot an instance of any account", &in),
-		cli.WithYesOr(terminate, cli.ReadsAnswer),
+		cli.WithYes(terminate),
 	)
 }
 
