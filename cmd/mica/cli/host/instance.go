@@ -64,7 +64,8 @@ func migrateCommand() *cobra.Command {
 	return c
 }
 
-// followMigration waits for a migration's job. During an upgrade there is no job, so it follows the boot or the volumes.
+// followMigration waits for a migration's job. It then follows the boot or the volumes, because the timeline
+// can end after the job, and during an upgrade there is no job.
 func followMigration(cmd *cobra.Command, m adminapi.Migration) error {
 	cli.SetActivity("Migrating %s", m.Instance)
 	steps := moveSteps{cmd: cmd, migration: m, shown: map[string]bool{}}
@@ -74,7 +75,7 @@ func followMigration(cmd *cobra.Command, m adminapi.Migration) error {
 				_, _ = steps.print() // the job says how the migration ends
 			}
 		})
-		if err != nil || len(m.Volumes) == 0 {
+		if err != nil {
 			return err
 		}
 	}
