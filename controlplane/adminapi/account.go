@@ -7,6 +7,7 @@ import (
 	"io"
 	"net/http"
 	"slices"
+	"strings"
 	"time"
 
 	"golang.org/x/text/unicode/norm"
@@ -54,8 +55,7 @@ func (a *API) addAccount(r *http.Request) (any, error) {
 		return nil, apierr.New("InvalidParameterValue", "invalid account request: %v", err)
 	}
 	if in.Name = norm.NFC.String(in.Name); !accounts.ValidName(in.Name) { // keyboards produce NFC, so the name can be typed at sign-in
-		return nil, apierr.New("InvalidParameterValue", "invalid account name %q: expected 1 to 50 printable characters without "+
-			"leading or trailing spaces", in.Name)
+		return nil, invalidAccountName(in.Name)
 	}
 	if in.Password != "" {
 		return nil, apierr.New("InvalidParameterValue", "the administrator's password is generated and cannot be specified")
@@ -101,6 +101,14 @@ func (a *API) addAccount(r *http.Request) (any, error) {
 	return out, nil
 }
 
+func invalidAccountName(name string) error {
+	return apierr.New("InvalidParameterValue", "invalid account name %q: expected 1 to 50 printable characters without "+
+		"leading or trailing spaces", name)
+}
+
+// compareNames orders names without regard to case.
+func compareNames(x, y string) int { return cmp.Compare(strings.ToLower(x), strings.ToLower(y)) }
+
 // addCredentials gives a new account its administrator, or a root access key if admin is nil.
 func addCredentials(ctx context.Context, tx *store.Tx, out *NewAccount, admin *iam.Administrator) error {
 	if admin != nil {
@@ -127,6 +135,6 @@ func (a *API) accounts(r *http.Request) (any, error) {
 		slices.Sort(view.AccessKeys)
 		out = append(out, view)
 	}
-	slices.SortFunc(out, func(x, y AccountView) int { return cmp.Or(x.Created.Compare(y.Created), cmp.Compare(x.ID, y.ID)) })
+	slices.SortFunc(out, func(x, y AccountView) int { return cmp.Or(compareNames(x.Name, y.Name), cmp.Compare(x.ID, y.ID)) })
 	return out, nil
 }

@@ -128,6 +128,6 @@ func (a *API) accountUsage(r *http.Request) (any, error) {
 			Memory: named("memory-gib"), Devices: named("devices-per-region"), RunLimits: runLimitsOf(v, row.ID),
 		})
 	}
-	slices.SortFunc(out, func(x, y AccountUsage) int { return cmp.Or(x.Created.Compare(y.Created), cmp.Compare(x.ID, y.ID)) })
+	slices.SortFunc(out, func(x, y AccountUsage) int { return cmp.Or(compareNames(x.Name, y.Name), cmp.Compare(x.ID, y.ID)) })
 	return out, nil
 }

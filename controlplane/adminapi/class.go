@@ -52,6 +52,9 @@ func (a *API) registerClasses(handle func(string, http.HandlerFunc)) {
 	handle("POST "+class+"/links", withBody(a.reissueLinks))
 	handle("POST "+class+"/stop", answer(a.stopClass))
 	handle("POST "+class+"/delete", answer(a.deleteClass))
+	handle("POST "+class+"/teachers", withBody(a.inviteTeacher))
+	handle("POST /v1/accounts/{account}/link", a.linkAccount(false))
+	handle("POST /v1/accounts/{account}/recovery-link", a.linkAccount(true))
 	handle("POST /v1/invitation", withBody(a.invitation))
 }
 

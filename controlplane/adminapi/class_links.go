@@ -91,15 +91,14 @@ func (a *API) issueLinks(tx *store.Tx, c *model.Class, accounts []string, o Link
 	if err != nil {
 		return out, err
 	}
-	// Browsers do not send the part after #, so the code appears in no proxy's log.
-	prefix, expires := strings.TrimSuffix(o.Console, "/")+"/join#", tx.Now().Add(life)
+	expires := tx.Now().Add(life)
 	for _, id := range accounts {
 		code, err := classes.NewLink(tx, c, id, expires)
 		if err != nil {
 			return out, err
 		}
 		student := Student(store.ClassMembers.Get(tx, id).Student)
-		out.Links = append(out.Links, SignInLink{Student: student, Account: id, AccountName: store.Accounts.Get(tx, id).Name, URL: prefix + code, Expires: expires})
+		out.Links = append(out.Links, SignInLink{Student: student, Account: id, AccountName: store.Accounts.Get(tx, id).Name, URL: o.joinURL(code), Expires: expires})
 	}
 	slices.SortFunc(out.Links, func(x, y SignInLink) int { return cmp.Compare(x.AccountName, y.AccountName) })
 	rows := [][]string{{"name", "email", "username", "student-id", "account", "link", "expires"}}
@@ -119,6 +118,10 @@ func (a *API) invitation(r *http.Request, in struct{ Code, Password string }) (a
 	if err != nil {
 		return nil, err
 	}
+	if classes.IsAccountLink(v, in.Code) {
+		return a.accountInvitation(r, v, in.Code, in.Password)
+	}
+
 	m, err := classes.LinkOwner(v, in.Code, v.Now())
 	if err == nil && in.Password != "" {
 		err = classes.UseLink(r.Context(), a.DB, in.Code, in.Password)

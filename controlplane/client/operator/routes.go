@@ -31,7 +31,7 @@ type Route struct {
 	// SocketOnly is the reason why only root on a server may use the route. It continues "because".
 	SocketOnly string
 	// Machines is the reason why the route needs machine access, which only some browser sessions have besides root on a
-	// server. It continues "because". Such a route never shows a key, or opens an account or a guest.
+	// server. It continues "because". Such a route never shows a key or opens a guest.
 	Machines string
 	// Streams says that the body is a large file, which is passed on unread.
 	Streams bool
@@ -134,6 +134,7 @@ var Routes = slices.Concat(reads(
 	{Pattern: "POST classes/*/stop", Audit: "StopClass", Teachers: true},
 	{Pattern: "PUT classes/*/settings", Audit: "ModifyClass", Teachers: true},
 	{Pattern: "POST classes", Audit: "CreateClass"},
+	{Pattern: "POST classes/*/teachers", Audit: "InviteTeacher"},
 	{Pattern: "POST classes/*/delete", Audit: "DeleteClass"},
 
 	{Pattern: "POST accounts", Audit: "CreateAccount"},
@@ -148,6 +149,8 @@ var Routes = slices.Concat(reads(
 	{Pattern: "PUT accounts/*/run-limits", Audit: "SetRunLimits"},
 	{Pattern: "POST quotas", Audit: "GrantQuota"},
 	{Pattern: "DELETE keys/*", Audit: "EndAccessKey"},
+	{Pattern: "POST accounts/*/link", Audit: "CreateAccountLink"},
+	{Pattern: "POST accounts/*/recovery-link", Audit: "CreateRecoveryLink", Machines: opensAccount},
 	{Pattern: "POST accounts/*/key", Audit: "ReplaceRootKey", SocketOnly: opensAccount},
 
 	{Pattern: "PUT sso", Audit: "SetSingleSignOn", SocketOnly: "it lets the server of the caller's choice decide who is an operator"},

@@ -17,6 +17,9 @@ var operatorRoutes = map[string]recipe{
 	"PUT classes/*/settings": one(func(in input) *command { return classSettings(mica("class set", in.ids[0]), in) }),
 	"POST classes/*/stop":    plain("class stop"),
 	"POST classes/*/delete":  plain("class delete"),
+	"POST classes/*/teachers": one(func(in input) *command {
+		return mica("class invite-teacher", in.ids[0], in.text("name")).from(in, "valid-for")
+	}),
 	"POST classes/*/import": one(func(in input) *command {
 		return mica("class import", in.ids[0], "roster.csv").
 			from(in, "encoding", "columns", "skip", "exclude", "same", "suspend-missing", "valid-for", "mail")
@@ -32,6 +35,10 @@ var operatorRoutes = map[string]recipe{
 	"POST accounts/*/resume":  plain("account resume"),
 	"POST accounts/*/stop":    plain("account stop", "reason"),
 	"POST accounts/*/suspend": plain("account suspend", "reason"),
+	"POST accounts/*/link":    plain("account link", "valid-for"),
+	"POST accounts/*/recovery-link": one(func(in input) *command {
+		return mica("account link", in.ids[0]).from(in, "valid-for").set("recover", true)
+	}),
 	"POST accounts": func(in input) []*command {
 		name := in.text("name")
 		return []*command{

@@ -97,6 +97,7 @@ func (c *cloud) background(a tenant) {
 			store.Quotas.Put(tx, &model.Quota{ID: store.Key(a.id, owner.Region, "gib-sc1"), Owned: owner, Name: "gib-sc1"}),
 			store.RunLimits.Put(tx, &model.RunLimit{Account: a.id, IdleStop: time.Hour}),
 			store.Budgets.Put(tx, &model.Budget{Account: a.id, Name: model.OperatorBudget, Operator: true, TimeUnit: model.BudgetMonthly}),
+			store.AccountLinks.Put(tx, &model.AccountLink{Account: a.id, Hash: "hash-" + a.id}),
 			store.ClassMembers.Put(tx, &model.ClassMember{Account: a.id, Class: "class"}),
 			store.OrgNodes.Put(tx, &model.OrgNode{ID: a.id}),
 			store.ControlPolicies.Put(tx, &model.ControlPolicy{ID: "p-" + a.id, Teacher: a.id}),

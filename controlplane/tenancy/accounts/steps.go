@@ -140,6 +140,7 @@ var access = []step{
 	unlessReset(revokeGrants),
 	unlessReset(revokeHardware),
 	indexed(store.AccessKeysByAccount, "Access keys").resetKeeps(keptKey).unlistedIf(func(k *model.AccessKey) bool { return k.Ended }),
+	keyed(store.AccountLinks, ""),
 	keyed(store.Logins, "").resetKeeps(keptLogin),
 	inIAM(store.MFADevices, "MFA devices").resetKeeps(keptDevice),
 	inIAM(store.OIDCProviders, "OpenID Connect providers"),

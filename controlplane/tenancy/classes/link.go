@@ -44,7 +44,7 @@ func LinkOwner(r store.Reader, code string, now time.Time) (*model.ClassMember, 
 	switch m := store.ClassMembersByLink.First(r, linkHash(code)); {
 	case m == nil:
 		return nil, apierr.WithStatus(http.StatusForbidden, "InvalidLink",
-			"This link was already used, was replaced or is incomplete. Sign in with your password, or ask your teacher for a new link.")
+			"This link was already used, was replaced or is incomplete. Sign in with your password, or ask your teacher or the operator for a new link.")
 	case !now.Before(m.LinkExpires):
 		return nil, apierr.WithStatus(http.StatusForbidden, "ExpiredLink", "This link has expired. Ask your teacher for a new link.")
 	default:

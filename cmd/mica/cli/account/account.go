@@ -24,7 +24,7 @@ func Commands() []*cobra.Command {
 func accountCommand() *cobra.Command {
 	c := cli.Group(&cobra.Command{Use: "account", Short: "Manage accounts and their access keys"},
 		accountCreateCommand(), accountListCommand(), accountShowCommand(), accountKeyCommand(), accountEndKeyCommand(),
-		accountAutoStopCommand())
+		accountAutoStopCommand(), accountLinkCommand())
 	return cli.Group(c, accountStateCommands()...)
 }
 

@@ -26,7 +26,8 @@ import (
 func classCommand() *cobra.Command {
 	c := cli.Group(&cobra.Command{Use: "class", Short: "Manage the accounts of a class from a roster"},
 		classCreateCommand(), classSetCommand(), classImportCommand(), classLinksCommand(), classListCommand(),
-		classShowCommand(), classUsageCommand(), classStopCommand(), classResetCommand(), classDeleteCommand())
+		classShowCommand(), classUsageCommand(), classStopCommand(), classResetCommand(), classDeleteCommand(),
+		inviteTeacherCommand())
 	for _, sub := range c.Commands() {
 		if strings.Contains(sub.Use, "CLASS") {
 			sub.ValidArgsFunction = completeClass
