@@ -2,6 +2,7 @@ package console
 
 import (
 	"context"
+	"io/fs"
 	"log/slog"
 	"net"
 	"net/http"
@@ -50,6 +51,8 @@ type Config struct {
 	Allows func(ctx context.Context, v store.View, who action.Identity, permission, resource string) bool
 	// CA returns Mica's own CA in PEM.
 	CA func() ([]byte, error)
+	// Manual has the files of the folder docs. It may be nil.
+	Manual fs.FS
 	// Until cancels long-running requests, such as streams, so that the server can shut down.
 	Until context.Context
 	Now   func() time.Time // the cloud's time; nil reads it from DB
@@ -122,6 +125,10 @@ func New(cfg Config) *Console {
 	mux.HandleFunc("GET "+prefix+"webhook/{region}", c.signed(c.checkWebhook))
 	mux.HandleFunc("GET "+prefix+"event-rule-warnings/{region}", c.signed(c.ruleWarnings))
 	mux.HandleFunc("GET "+prefix+"problems", c.signed(c.listProblems))
+	mux.HandleFunc("GET "+prefix+"manual/{path...}", c.signed(c.manual))
+	mux.HandleFunc("GET "+prefix+"downloads", c.signed(c.describeDownloads))
+	mux.HandleFunc("GET "+prefix+"downloads/mica", c.signed(downloadProgram))
+	mux.HandleFunc("GET "+prefix+"downloads/ca.pem", c.signed(c.serveCA))
 	mux.HandleFunc("GET "+prefix+"live", c.signed(c.live))
 	c.handleInstanceSnapshots(mux)
 	for name, run := range c.allRecipes() {

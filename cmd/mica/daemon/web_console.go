@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/console"
 	"github.com/micacloud/mica/controlplane/services"
+	"github.com/micacloud/mica/docs"
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
@@ -28,7 +29,8 @@ func (s *serverProcess) serveConsolePages(ctx context.Context) {
 	}
 	socket := &http.Client{Transport: &http.Transport{DialContext: func(ctx context.Context, _, _ string) (net.Conn, error) { return dial(ctx) }}}
 	pages := console.New(console.Config{
-		API: s.front, Gate: s.front, DB: s.node, Account: s.cfg.AccountID, Regions: s.cfg.RegionNames(), Until: ctx, Wall: s.cfg.Now, Log: s.log, Operator: dial,
+		Manual: docs.Manual,
+		API:    s.front, Gate: s.front, DB: s.node, Account: s.cfg.AccountID, Regions: s.cfg.RegionNames(), Until: ctx, Wall: s.cfg.Now, Log: s.log, Operator: dial,
 		Catalog: s.catalog, Uploads: s.uploads, CA: func() ([]byte, error) { return os.ReadFile(s.ca.File()) },
 		Preview: services.Preview{Registry: s.services.Registry}, IssuerReach: s.cfg.IssuerNetworks, EventReach: s.cfg.EventNetworks,
 		Allows:      s.services.Allows,

@@ -172,6 +172,7 @@ var licences = map[string][]string{
 	"uplot":                      {"LICENSE"},
 	"lucide":                     {"LICENSE"},
 	"@fontsource-variable/inter": {"LICENSE"},
+	"marked":                     {"LICENSE"},
 	"preact":                     {"LICENSE"},
 	"@xterm/xterm":               {"LICENSE"},
 	"@xterm/addon-fit":           {"LICENSE"},

@@ -113,6 +113,8 @@ type roots struct {
 	RosterImport      adminapi.RosterImport
 	RosterChange      adminapi.RosterChange
 	RosterResult      adminapi.RosterResult
+	AccountLink       adminapi.AccountLink
+	Downloads         console.Downloads
 	SignInLinks       adminapi.SignInLinks
 	CourseProgress    adminapi.CourseProgress
 	ExerciseProgress  course.ExerciseProgress

@@ -7,6 +7,8 @@ import "./components.css";
 import "./frame.css";
 import "./layout.css";
 import "./pages.css";
+import "./styles/classes.css";
+import "./styles/help.css";
 import "./styles/hosts.css";
 import "./styles/home.css";
 import "./styles/machines.css";

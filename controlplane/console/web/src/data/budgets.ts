@@ -27,6 +27,8 @@ const call = <T>(action: string, body: object): Promise<T> =>
 
 export const changeBudget = (action: string, body: object): Promise<void> => call(action, body);
 
+export const getBudget = async (BudgetName: string): Promise<Budget> => (await call<{ Budget: Budget }>("DescribeBudget", { BudgetName })).Budget;
+
 const listAll = <T>(action: string, member: string): Promise<T[]> => jsonPages((more) => call(action, more), member);
 
 export async function listBudgets(): Promise<[Budget, Alert[]][]> {

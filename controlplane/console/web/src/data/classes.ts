@@ -10,6 +10,8 @@ export const classRoute = (name: string, route: string): string => `operator/cla
 
 export const listClasses = (): Promise<Class[]> => json("operator/classes");
 
+export const findClass = async (name: string): Promise<Class | undefined> => (await listClasses()).find((c) => c.name === name);
+
 export const listStudents = async (name: string): Promise<readonly Student[]> =>
   (await json<ClassDetails>(classRoute(name, "students"))).students ?? [];
 

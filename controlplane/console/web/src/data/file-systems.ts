@@ -15,6 +15,8 @@ export interface FileSystem {
 
 export interface MountTarget {
   readonly MountTargetId: string;
+  readonly FileSystemId: string;
+  readonly NetworkInterfaceId: string;
   readonly SubnetId: string;
   readonly VpcId: string;
   readonly AvailabilityZoneName: string;

@@ -1995,6 +1995,19 @@ export interface RosterResult {
   readonly "csv"?: string;
 }
 
+export interface AccountLink {
+  readonly "account": string;
+  readonly "account_name": string;
+  readonly "url": string;
+  readonly "expires": string;
+}
+
+export interface Downloads {
+  readonly "architecture": string;
+  readonly "bytes": number;
+  readonly "has_ca": boolean;
+}
+
 export interface SignInLinks {
   readonly "links": ReadonlyArray<{
     readonly "account": string;

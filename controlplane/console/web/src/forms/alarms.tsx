@@ -3,6 +3,7 @@ import { actionsOf, bandOf, bandPeriod, findAlarm, hasBand, keptSettings, metric
 import { autoscaling, cloudwatch, pages, type Node, type Params } from "../data/api.ts";
 import { cloud, type Instance } from "../data/cloud.ts";
 import { topicName, topicsIn } from "../data/topics.ts";
+import { mergedAtSubmit } from "../parts/form-merge.ts";
 import { choicesOf, labelled, type Choice, type Form, type FormField, type Values, type Work } from "../parts/form.ts";
 import { alarms as w, topics } from "../words/monitoring.ts";
 import { instancesByID } from "./network-fields.ts";
@@ -127,7 +128,7 @@ function metricFieldsOf(alarm: Node): FormField[] {
 }
 
 /** Changes the metric, the condition and the first topic of an alarm on one metric or on a band. Its other settings are kept. */
-export function editAlarm(region: string, alarm: Node): Form {
+function alarmForm(region: string, alarm: Node): Form {
   const name = alarm.text("AlarmName"), period = periodOf(alarm), band = hasBand(alarm);
   const average = alarm.text("Namespace") === "AWS/EC2" && alarm.text("Statistic") === "Average";
   const known = average ? metrics.find((m) => m.name === alarm.text("MetricName")) : undefined, scale = known?.scale ?? 1;
@@ -149,14 +150,23 @@ export function editAlarm(region: string, alarm: Node): Form {
       ...notificationFields(region, topic),
     ],
     run: async (v, work) => {
-      const now = await findAlarm(region, name), periods = periodsOf(v, period);
-      if (now === undefined) throw new Error(w.gone(name));
-      if (now.text("MetricName") !== alarm.text("MetricName") || periodOf(now) !== period || hasBand(now) !== band) throw new Error(w.overtaken);
+      const periods = periodsOf(v, period);
       await cloudwatch(region, "PutMetricAlarm", {
-        ...keptSettings(now), ...condition(v), EvaluationPeriods: periods,
-        DatapointsToAlarm: Math.min(Number(now.text("DatapointsToAlarm")), periods) || undefined,
-        "AlarmActions.member": [...new Set([...(await chosenTopic(region, name, v, work)), ...actionsOf(now).filter((arn) => arn !== topic)])],
+        ...keptSettings(alarm), ...condition(v), EvaluationPeriods: periods,
+        DatapointsToAlarm: Math.min(Number(alarm.text("DatapointsToAlarm")), periods) || undefined,
+        "AlarmActions.member": [...new Set([...(await chosenTopic(region, name, v, work)), ...actionsOf(alarm).filter((arn) => arn !== topic)])],
       });
     },
   };
 }
+
+export const editAlarm = (region: string, alarm: Node): Form => mergedAtSubmit(alarmForm(region, alarm), async () => {
+  const name = alarm.text("AlarmName");
+  const now = await findAlarm(region, name);
+  if (now === undefined) throw new Error(w.gone(name));
+
+  // A threshold that was typed for one metric is wrong for another.
+  const sameKind = now.text("MetricName") === alarm.text("MetricName") && periodOf(now) === periodOf(alarm) && hasBand(now) === hasBand(alarm);
+  if (!sameKind) throw new Error(w.overtaken);
+  return alarmForm(region, now);
+});

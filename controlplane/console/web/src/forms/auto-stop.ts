@@ -2,6 +2,7 @@
 import { autoStopOf, setAutoStop, setRunLimits } from "../data/auto-stop.ts";
 import type { Instance } from "../data/cloud.ts";
 import type { AccountUsage, RunLimits } from "../data/types.gen.ts";
+import { changedParts } from "../parts/form-merge.ts";
 import type { Form, FormField, Values } from "../parts/form.ts";
 import { autoStopWords as w } from "../words/auto-stop.ts";
 
@@ -30,5 +31,8 @@ export const runLimitsForm = (account: AccountUsage): Form => ({
   action: w.change,
   text: w.ofAccount(account.name || account.id),
   fields: runLimitFields(account.max_run_time, account.idle_stop),
-  run: (v) => setRunLimits(account.id, enteredRunLimits(v)),
+  run: (v) => setRunLimits(account.id, changedParts<RunLimits>(v, {
+    runTime: { max_run_time: v.text("runTime") },
+    idle: { idle_stop: v.text("idle") },
+  })),
 });

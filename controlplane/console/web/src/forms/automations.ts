@@ -6,6 +6,7 @@ import { go } from "../parts/route.ts";
 import { automationWords as w } from "../words/automation.ts";
 import { commandWords as c } from "../words/commands.ts";
 import { contentField, contentOf, parameterField, parametersOf, rateFields, rateOf, tagFields, tagOf, valuesOf } from "./commands.ts";
+import { previewTaggedInstances } from "./selector-preview.tsx";
 
 const example = `schemaVersion: "0.3"
 parameters:
@@ -42,6 +43,7 @@ export async function startRunbook(region: string, DocumentName: string): Promis
 
   return {
     action: w.starts(DocumentName), submit: w.start, fields: [...targetFields, ...others.map(parameterField)],
+    ...(target !== undefined && { preview: async (v: Values) => (each(v) ? previewTaggedInstances(region, v) : null) }),
     run: async (v) => {
       const started = await ssm<{ AutomationExecutionId: string }>(region, "StartAutomationExecution", {
         DocumentName, Parameters: parametersOrNone(valuesOf(v, each(v) ? others : all)),

@@ -11,6 +11,7 @@ import { awsBackupWords as w } from "../words/aws-backup.ts";
 import { tagFields } from "./commands.ts";
 import { byLabel, inSelectedVpc, instancesByID, vpcField, zonesOf } from "./network-fields.ts";
 import { localZone, scheduleFields, scheduleOf } from "./schedule-fields.ts";
+import { previewBackupSelection } from "./selector-preview.tsx";
 
 const defaultRole: ServiceRole = {
   name: "AWSBackupDefaultServiceRole", path: "/service-role/", service: "backup.amazonaws.com",
@@ -39,6 +40,7 @@ export const newPlan: Form = {
     { kind: "text", name: "name", label: w.name }, ...tagFields,
     ...scheduleFields("cron(0 1 ? * * *)", localZone, w.plan.expressions), ...destinationFields,
   ],
+  preview: previewBackupSelection,
   run: async (v, work) => {
     const name = v.text("name"), { BackupVaultName, IamRoleArn, Lifecycle } = await prepareDestination(v, work);
     const Rules = [{

@@ -3,6 +3,7 @@ import type { VNode } from "preact";
 import { json, messageOf } from "../data/api.ts";
 import { save } from "../data/key.ts";
 import type { BackupRestored, BackupStatus } from "../data/types.gen.ts";
+import { mergedAtSubmit } from "../parts/form-merge.ts";
 import type { Form, FormField } from "../parts/form.ts";
 import { Copy } from "../parts/parts.tsx";
 import { backupWords as w } from "../words/backups.ts";
@@ -30,7 +31,7 @@ const withAdvice = (e: unknown): Promise<never> =>
   Promise.reject(new Error(withLabels(messageOf(e), { "--replace": w.replace, "--take-over": w.takeOver })));
 
 /** Turns backups on, or changes their settings if they are on. With machine access, any location is allowed. */
-export const scheduleForm = (now: BackupStatus, machineAccess: boolean): Form => ({
+const scheduleFormOf = (now: BackupStatus, machineAccess: boolean): Form => ({
   action: now.enabled ? w.change : w.turnOn,
   text: (v) => `${now.place === undefined ? w.turnsOn : w.changes} ${v.number("keep") > 0 && v.number("keep") < now.keep ? w.expires(v.number("keep")) : ""}`,
   fields: [
@@ -63,6 +64,9 @@ export const scheduleForm = (now: BackupStatus, machineAccess: boolean): Form =>
     if (key !== "") work.show(<Key text={key} />);
   },
 });
+
+export const scheduleForm = (now: BackupStatus, machineAccess: boolean): Form =>
+  mergedAtSubmit(scheduleFormOf(now, machineAccess), async () => scheduleFormOf(await json("operator/backups/summary"), machineAccess));
 
 export const copyForm = (now: BackupStatus): Form => ({
   action: w.keepCopy,

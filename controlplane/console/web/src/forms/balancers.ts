@@ -10,8 +10,10 @@ import { cloud } from "../data/cloud.ts";
 import { groupToOpen, membersOf } from "../data/groups.ts";
 import { ifPermitted } from "../data/resources.ts";
 import { listScalingGroups } from "../data/scaling.ts";
+import { changedParts } from "../parts/form-merge.ts";
 import { choicesOf, labelled, type Choice, type Form, type FormField, type Values, type Work } from "../parts/form.ts";
 import { go } from "../parts/route.ts";
+import { dateOnly } from "../words.ts";
 import { net } from "../words/network.ts";
 import { link } from "../words/privatelink.ts";
 import { balancing as w } from "../words/scaling.ts";
@@ -24,7 +26,7 @@ const protocolsOf = (type: string): Choice[] => choicesOf(type === "network" ? [
 
 export async function certificateChoices(region: string): Promise<Choice[]> {
   const choices = (await listCertificates(region, { CertificateStatuses: ["ISSUED", "EXPIRED"] })).map(({ CertificateArn, DomainName, NotAfter = 0 }) =>
-    ({ value: CertificateArn, label: w.listener.expires(DomainName, new Date(NotAfter * 1000).toISOString().slice(0, 10)) }));
+    ({ value: CertificateArn, label: w.listener.expires(DomainName, dateOnly(new Date(NotAfter * 1000))) }));
   return [...byLabel(choices), { value: "paste", label: w.listener.paste }];
 }
 
@@ -106,7 +108,10 @@ export const addressTypeForm = (b: Balancer): Form => ({
   action: w.editAddressType,
   text: w.addressTypeHelp,
   fields: [{ kind: "check", name: "dualStack", label: w.dualStack, help: w.dualStackHelp, initial: b.dualStack }],
-  run: (v) => elb(b.region, "SetIpAddressType", { LoadBalancerArn: b.arn, IpAddressType: v.checked("dualStack") ? "dualstack" : "ipv4" }),
+  run: async (v) => {
+    if (!v.changed("dualStack")) return;
+    await elb(b.region, "SetIpAddressType", { LoadBalancerArn: b.arn, IpAddressType: v.checked("dualStack") ? "dualstack" : "ipv4" });
+  },
 });
 
 /** The target groups to which a new listener can forward. */
@@ -175,11 +180,16 @@ export function healthCheckForm(region: string, group: Node): Form {
       ...checkNumbers.map(([name, label, min, max]): FormField => ({ kind: "number", name, label, min, max, initial: Number(group.text(name)) })),
     ],
     run: (v) => {
-      const numbers: Params = Object.fromEntries(checkNumbers.map(([name]) => [name, v.number(name)]));
-      return elb(region, "ModifyTargetGroup", {
-        TargetGroupArn: group.text("TargetGroupArn"), HealthCheckProtocol: v.text("protocol"), HealthCheckPort: v.number("port") || "traffic-port",
-        HealthCheckPath: v.text("path") || undefined, [`Matcher.${codes}`]: v.text("codes").replace(/\s/g, "") || undefined, ...numbers,
+      const path = { HealthCheckPath: v.text("path") || undefined };
+      const matcher = { [`Matcher.${codes}`]: v.text("codes").replace(/\s/g, "") || undefined };
+      const changes = changedParts<Params>(v, {
+        protocol: { HealthCheckProtocol: v.text("protocol"), ...path, ...matcher },
+        path,
+        codes: matcher,
+        port: { HealthCheckPort: v.number("port") || "traffic-port" },
+        ...Object.fromEntries(checkNumbers.map(([name]) => [name, { [name]: v.number(name) }])),
       });
+      return elb(region, "ModifyTargetGroup", { TargetGroupArn: group.text("TargetGroupArn"), ...changes });
     },
   };
 }
@@ -192,9 +202,12 @@ export async function clientAddressForm(region: string, group: Node): Promise<Fo
     action: link.editClientAddress,
     text: targetGroupChoice(group).label,
     fields: [{ kind: "check", name: "preserve", label: link.preserve, help: link.preserveHelp, initial }],
-    run: (v) => elb(region, "ModifyTargetGroupAttributes", {
-      TargetGroupArn, "Attributes.member.1.Key": key, "Attributes.member.1.Value": String(v.checked("preserve")),
-    }),
+    run: async (v) => {
+      if (!v.changed("preserve")) return;
+      await elb(region, "ModifyTargetGroupAttributes", {
+        TargetGroupArn, "Attributes.member.1.Key": key, "Attributes.member.1.Value": String(v.checked("preserve")),
+      });
+    },
   };
 }
 

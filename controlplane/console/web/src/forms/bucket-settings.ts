@@ -2,9 +2,11 @@
 import type { Node } from "../data/api.ts";
 import { putSetting, s3, setting, settingText } from "../data/s3.ts";
 import { membersOf, type Members } from "../data/xml-request.ts";
+import { merging } from "../parts/form-merge.ts";
 import { choicesOf, labelled, type Form, type FormField } from "../parts/form.ts";
 import { bucketWords as w } from "../words/buckets.ts";
 import { tagWords } from "../words/tags.ts";
+import { previewPrefix } from "./selector-preview.tsx";
 
 export const editVersioning = (bucket: string): Form => ({
   action: w.editVersioning, text: w.versioningHelp,
@@ -14,7 +16,7 @@ export const editVersioning = (bucket: string): Form => ({
   },
 });
 
-export async function editBlock(bucket: string): Promise<Form> {
+async function blockForm(bucket: string): Promise<Form> {
   const old = await setting(bucket, "publicAccessBlock");
   return {
     action: w.editBlock, text: w.blockHelp,
@@ -26,16 +28,18 @@ export async function editBlock(bucket: string): Promise<Form> {
   };
 }
 
-export const editPolicy = async (bucket: string): Promise<Form> => ({
+export const editBlock = merging(blockForm);
+
+export const editPolicy = merging(async (bucket: string): Promise<Form> => ({
   action: w.editPolicy,
   fields: [{ kind: "lines", name: "policy", label: w.document, help: w.policyHelp, optional: true, initial: await settingText(bucket, "policy") }],
   run: async (v) => {
     const policy = v.text("policy");
     await s3(policy === "" ? "DELETE" : "PUT", bucket, { policy: "" }, policy, "application/json");
   },
-});
+}));
 
-export async function editEncryption(bucket: string): Promise<Form> {
+async function encryptionForm(bucket: string): Promise<Form> {
   const old = (await setting(bucket, "encryption")).at("Rule"), byDefault = old.at("ApplyServerSideEncryptionByDefault");
   return {
     action: w.editEncryption, text: w.encryptionHelp,
@@ -60,6 +64,8 @@ export async function editEncryption(bucket: string): Promise<Form> {
   };
 }
 
+export const editEncryption = merging(encryptionForm);
+
 export const rulesOf = async (bucket: string): Promise<Node[]> => (await setting(bucket, "lifecycle")).all("Rule");
 
 async function putRules(bucket: string, Rule: readonly Members[]): Promise<Node> {
@@ -78,9 +84,12 @@ const daysField = (name: string, label: string): FormField => ({ kind: "number",
 export const addRule = (bucket: string): Form => ({
   action: w.addRule, text: w.ruleHelp,
   fields: [
-    { kind: "text", name: "id", label: w.name }, { kind: "text", name: "prefix", label: w.prefix, help: w.prefixHelp, optional: true },
+    { kind: "text", name: "id", label: w.name },
+    { kind: "check", name: "all", label: w.allObjects },
+    { kind: "text", name: "prefix", label: w.prefix, when: (v) => !v.checked("all") },
     daysField("Days", w.days), daysField("NoncurrentDays", w.noncurrentDays), daysField("DaysAfterInitiation", w.uploadDays),
   ],
+  preview: (v) => previewPrefix(bucket, v.raw("prefix")),
   run: async (v) => {
     const after = (name: string): Members | undefined => (v.number(name) > 0 ? { [name]: v.number(name) } : undefined);
     await putRules(bucket, [...(await rulesOf(bucket)).map(membersOf), {

@@ -7,6 +7,7 @@ import { save } from "../data/key.ts";
 import type { Person, RosterChange, RosterResult, SignInLinks, Student } from "../data/types.gen.ts";
 import type { Form, Values } from "../parts/form.ts";
 import { Copy, ErrorMessage } from "../parts/parts.tsx";
+import { dateOnly } from "../words.ts";
 import { classWords as w } from "../words/classes.ts";
 
 const details = (p: Person): string => [p.name, p.email, p.username, p.student_id].filter((text) => text !== "").join(" · ");
@@ -86,7 +87,7 @@ function IssuedLinks({ name, of }: { name: string; of: SignInLinks }): VNode | n
   const mailed = links.filter((l) => l.mailed === true).length, failed = links.filter((l) => l.mail_error !== undefined).length;
   return first === undefined ? null : (
     <>
-      <p><b>{w.issued(links.length)}</b> {w.once(new Date(first.expires).toLocaleDateString("en-GB", { dateStyle: "long" }))}</p>
+      <p><b>{w.issued(links.length)}</b> {w.once(dateOnly(new Date(first.expires)))}</p>
       {/^(localhost$|127\.|\[::1\])/.test(location.hostname) && <p class="notice warn">{w.loopback}</p>}
       {mailed > 0 && <p>{w.mailed(mailed)}</p>}
       {failed > 0 && <p class="notice warn">{w.notMailed(failed)}</p>}

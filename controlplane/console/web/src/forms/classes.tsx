@@ -4,6 +4,7 @@ import { json } from "../data/api.ts";
 import { classRoute } from "../data/classes.ts";
 import type { AccountContents, Class, ClassStopped } from "../data/types.gen.ts";
 import { classLink } from "../data/visit.ts";
+import { changedParts } from "../parts/form-merge.ts";
 import type { Form, FormField, Values } from "../parts/form.ts";
 import { go } from "../parts/route.ts";
 import { classWords as w } from "../words/classes.ts";
@@ -14,7 +15,7 @@ export const quotaLabels: Readonly<Record<string, string>> = {
 };
 
 /** Returns the last day before a time as YYYY-MM-DD, in the browser's time zone. */
-export function lastDay(ends?: string): string {
+function lastDay(ends?: string): string {
   if (ends === undefined) return "";
   const at = new Date(Date.parse(ends) - 1);
   return new Date(at.getTime() - at.getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
@@ -43,36 +44,45 @@ const settingFields = (c?: Class): FormField[] => [
   { kind: "select", name: "period", label: w.period, choices: w.periods, initial: c?.budget_period ?? "term", when: (v) => v.text("budget") !== "" },
   { kind: "text", name: "run", label: w.maxRunTime, help: w.maxRunTimeHelp, optional: true, initial: c?.max_run_time ?? "" },
   { kind: "text", name: "idle", label: w.idleStop, help: w.idleStopHelp, optional: true, initial: c?.idle_stop ?? "" },
-  { kind: "text", name: "teachers", label: w.teachers, help: w.teachersHelp, optional: true, initial: c?.teachers?.join(", ") ?? "" },
 ];
 
-/** An unchanged last day is left out, because it may have passed or have a time of day. */
-const timesOf = (v: Values, c?: Class): object => ({
-  ...(v.text("ends") === lastDay(c?.ends) ? {} : { ends: endOf(v.text("ends")) }), max_run_time: v.text("run"), idle_stop: v.text("idle"),
-});
-
-function settingsOf(v: Values, c?: Class): object {
+/** Returns only the changed settings. The server keeps the others, which somebody else may have changed meanwhile. */
+function settingsOf(v: Values): object {
   if (v.text("budget") !== "" && v.number("budget") === 0) throw new Error(w.zeroBudget);
+
+  const quotas = Object.keys(quotaLabels).filter((name) => v.changed(name)).map((name) => [name, v.text(name) === "" ? null : v.number(name)]);
   return {
-    ...timesOf(v, c),
-    quotas: Object.fromEntries(Object.keys(quotaLabels).map((name) => [name, v.text(name) === "" ? null : v.number(name)])),
-    budget: v.number("budget"), budget_period: v.text("period"),
-    teachers: v.text("teachers").split(/[,;]/).map((name) => name.trim()).filter((name) => name !== ""),
+    ...(v.changed("ends") && { ends: endOf(v.text("ends")) }),
+    ...(quotas.length > 0 && { quotas: Object.fromEntries(quotas) }),
+    ...changedParts<object>(v, {
+      run: { max_run_time: v.text("run") },
+      idle: { idle_stop: v.text("idle") },
+      budget: { budget: v.number("budget") },
+      period: { budget_period: v.text("period") },
+    }),
   };
 }
 
 export const createClassForm: Form = {
   action: w.create,
   text: w.settingsText,
-  fields: [{ kind: "text", name: "name", label: w.columns.name, help: w.nameHelp, placeholder: "cloud-101" }, ...settingFields()],
-  run: async (v) => go(classLink((await json<Class>("operator/classes", "POST", { name: v.text("name"), ...settingsOf(v) })).name)),
+  fields: [
+    { kind: "text", name: "name", label: w.columns.name, help: w.nameHelp, placeholder: "cloud-101" },
+    ...settingFields(),
+    { kind: "text", name: "teachers", label: w.teachers, help: w.teachersHelp, optional: true },
+  ],
+  run: async (v) => {
+    const teachers = v.text("teachers").split(/[,;]/).map((name) => name.trim()).filter((name) => name !== "");
+    const request = { name: v.text("name"), budget_period: v.text("period"), teachers, ...settingsOf(v) };
+    go(classLink((await json<Class>("operator/classes", "POST", request)).name));
+  },
 };
 
 export const settingsForm = (c: Class, operator: boolean): Form => ({
   action: w.change,
   text: operator ? w.settingsText : w.teacherText,
   fields: settingFields(c).filter((f) => operator || teacherFields.includes(f.name)),
-  run: async (v) => json(classRoute(c.name, "settings"), "PUT", operator ? settingsOf(v, c) : timesOf(v, c)),
+  run: async (v) => json(classRoute(c.name, "settings"), "PUT", settingsOf(v)),
 });
 
 export const stopForm = (name: string): Form => ({

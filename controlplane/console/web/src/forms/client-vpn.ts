@@ -2,6 +2,8 @@
 import { ec2, ec2Pages, recipe, type Node, type Params } from "../data/api.ts";
 import { ipv4BlocksOf } from "../data/ipv6.ts";
 import { describe, labelsOf, requirePermission, type Resource } from "../data/resources.ts";
+import { parsePeer } from "../data/rule-input.ts";
+import { changedParts, mergedAtSubmit } from "../parts/form-merge.ts";
 import { choicesOf, type Choice, type Form, type FormField, type Values } from "../parts/form.ts";
 import { vpn as w } from "../words/client-vpn.ts";
 import { net } from "../words/network.ts";
@@ -55,7 +57,7 @@ export const createEndpointForm: Form = {
   },
 };
 
-export function editEndpointForm(e: Resource): Form {
+function endpointForm(e: Resource): Form {
   const { node } = e, vpc = node.text("vpcId"), log = node.at("connectionLogOptions");
   const groups: FormField = {
     kind: "several", name: "groups", label: w.groups, initial: node.list("securityGroupIdSet").map((g) => g.text()),
@@ -73,16 +75,20 @@ export function editEndpointForm(e: Resource): Form {
       { kind: "lines", name: "banner", label: w.banner, optional: true, initial: node.text("clientLoginBannerOptions", "bannerText") },
       { kind: "check", name: "split", label: w.split, initial: node.text("splitTunnel") === "true" },
     ],
-    run: (v) => call(e, "ModifyClientVpnEndpoint", {
-      VpcId: vpc || undefined, SecurityGroupId: v.list("groups"), VpnPort: v.text("port"), SessionTimeoutHours: v.text("hours"),
-      SplitTunnel: v.checked("split"), "DnsServers.Enabled": dnsServers(v).length > 0, "DnsServers.CustomDnsServers": dnsServers(v),
-      "ClientLoginBannerOptions.Enabled": v.text("banner") !== "", "ClientLoginBannerOptions.BannerText": v.text("banner") || undefined,
-      ...(v.text("log") === log.text("CloudwatchLogGroup") ? {} : {
-        "ConnectionLogOptions.Enabled": v.text("log") !== "", "ConnectionLogOptions.CloudwatchLogGroup": v.text("log") || undefined,
-      }),
-    }),
+    run: (v) => call(e, "ModifyClientVpnEndpoint", changedParts<Params>(v, {
+      groups: { VpcId: vpc, SecurityGroupId: v.list("groups") },
+      port: { VpnPort: v.text("port") },
+      hours: { SessionTimeoutHours: v.text("hours") },
+      split: { SplitTunnel: v.checked("split") },
+      dns: { "DnsServers.Enabled": dnsServers(v).length > 0, "DnsServers.CustomDnsServers": dnsServers(v) },
+      banner: { "ClientLoginBannerOptions.Enabled": v.text("banner") !== "", "ClientLoginBannerOptions.BannerText": v.text("banner") || undefined },
+      log: { "ConnectionLogOptions.Enabled": v.text("log") !== "", "ConnectionLogOptions.CloudwatchLogGroup": v.text("log") || undefined },
+    })),
   };
 }
+
+export const editEndpointForm = (e: Resource): Form =>
+  mergedAtSubmit(endpointForm(e), async () => endpointForm((await describe(e.region, e.kind)).find(({ id }) => id === e.id) ?? e));
 
 export const deleteEndpointForm = (e: Resource): Form => ({
   action: w.delete,
@@ -115,7 +121,9 @@ export function associateForm(e: Resource): Form {
 export const addRuleForm = (e: Resource): Form => ({
   action: w.rule.add,
   fields: [destination, description],
-  run: (v) => call(e, "AuthorizeClientVpnIngress", { TargetNetworkCidr: v.text("destination"), AuthorizeAllGroups: true, Description: v.text("description") }),
+  run: (v) => call(e, "AuthorizeClientVpnIngress", {
+    TargetNetworkCidr: parsePeer(v.text("destination")), AuthorizeAllGroups: true, Description: v.text("description"),
+  }),
 });
 
 async function targetNetworkChoices(e: Resource): Promise<Choice[]> {
@@ -129,6 +137,6 @@ export const addRouteForm = (e: Resource): Form => ({
     destination, { kind: "select", name: "subnet", label: net.subnet.label, none: w.route.noNetworks, choices: () => targetNetworkChoices(e) }, description,
   ],
   run: (v) => call(e, "CreateClientVpnRoute", {
-    DestinationCidrBlock: v.text("destination"), TargetVpcSubnetId: v.text("subnet"), Description: v.text("description"),
+    DestinationCidrBlock: parsePeer(v.text("destination")), TargetVpcSubnetId: v.text("subnet"), Description: v.text("description"),
   }),
 });

@@ -1,9 +1,12 @@
 /** Forms that run, schedule and edit the documents of Systems Manager. */
+import type { ComponentChildren } from "preact";
 import { cloud } from "../data/cloud.ts";
 import { managedInstances, ssm, type Command, type Document, type Parameter } from "../data/commands.ts";
+import { merging } from "../parts/form-merge.ts";
 import { choicesOf, type Form, type FormField, type Values } from "../parts/form.ts";
 import { go } from "../parts/route.ts";
 import { commandWords as w } from "../words/commands.ts";
+import { previewAllInstances, previewTaggedInstances } from "./selector-preview.tsx";
 
 export const tagFields: readonly FormField[] = [
   { kind: "text", name: "key", label: w.targets.key },
@@ -34,6 +37,12 @@ function targetsOf(v: Values): object {
   return { Targets: [v.text("by") === "tagged" ? tagOf(v) : byID], ...rateOf(v) };
 }
 
+async function previewTargets(region: string, document: string, v: Values): Promise<ComponentChildren> {
+  const need = document === "AWS-RunPatchBaseline" ? "patch" : "command";
+  if (v.text("by") === "tagged") return previewTaggedInstances(region, v, need);
+  return v.text("by") === "all" ? previewAllInstances(region, need) : null;
+}
+
 /** The inventory's parameters exist only for compatibility, so its form leaves them out. */
 export const parametersOf = async (region: string, Name: string): Promise<Parameter[]> =>
   Name === "AWS-GatherSoftwareInventory" ? [] : (await ssm<{ Document: { Parameters: Parameter[] } }>(region, "DescribeDocument", { Name })).Document.Parameters;
@@ -53,6 +62,7 @@ export const valuesOf = (v: Values, parameters: readonly Parameter[]): object =>
 const runForm = (DocumentName: string, parameters: readonly Parameter[], region?: string, instance?: string): Form => ({
   action: w.command.run, text: w.command.asRoot(DocumentName), regional: region === undefined,
   fields: [...parameters.map(parameterField), ...(instance === undefined ? targetFields(region) : [])],
+  ...(instance === undefined && { preview: (v: Values) => previewTargets(region ?? v.region, DocumentName, v) }),
   run: async (v) => {
     const targets = instance === undefined ? targetsOf(v) : { InstanceIds: [instance] };
     const sent = await ssm<{ Command: Command }>(region ?? v.region, "SendCommand", { DocumentName, Parameters: valuesOf(v, parameters), ...targets });
@@ -73,6 +83,7 @@ export async function scheduleDocument(region: string, Name: string): Promise<Fo
       { kind: "text", name: "schedule", label: w.document.schedule, help: w.association.help, initial: "rate(1 day)" },
       { kind: "check", name: "only", label: w.association.only, help: w.association.onlyHelp },
     ],
+    preview: (v) => previewTargets(region, Name, v),
     run: (v) => ssm(region, "CreateAssociation", {
       Name, Parameters: valuesOf(v, parameters), ...targetsOf(v), ScheduleExpression: v.text("schedule"), ApplyOnlyAtCronInterval: v.checked("only"),
     }),
@@ -100,7 +111,7 @@ export const newDocument: Form = {
   run: (v) => ssm(v.region, "CreateDocument", { Name: v.text("name"), DocumentType: v.text("type"), ...contentOf(v) }),
 };
 
-export async function editDocument(region: string, { Name, DocumentFormat }: Document): Promise<Form> {
+async function documentForm(region: string, { Name, DocumentFormat }: Document): Promise<Form> {
   const { Content } = await ssm<{ Content: string }>(region, "GetDocument", { Name, DocumentFormat });
   return {
     action: w.document.save, fields: [contentField(Content)],
@@ -110,3 +121,5 @@ export async function editDocument(region: string, { Name, DocumentFormat }: Doc
     },
   };
 }
+
+export const editDocument = merging(documentForm);

@@ -1,10 +1,11 @@
 /** Forms for budgets, anomaly alerts and cost allocation tags. */
 import { listUsage } from "../data/accounts.ts";
-import { alertText, changeBudget, setAccountBudget, type Alert, type Budget } from "../data/budgets.ts";
+import { alertText, changeBudget, getBudget, setAccountBudget, type Alert, type Budget } from "../data/budgets.ts";
 import { deleteMonitor, listMonitors } from "../data/cost-anomalies.ts";
 import { activeTags, costExplorer, monthForecast } from "../data/costs.ts";
 import { topicName, topicsIn } from "../data/topics.ts";
 import type { AccountBudget } from "../data/types.gen.ts";
+import { changedParts, mergedAtSubmit } from "../parts/form-merge.ts";
 import { labelled, type Choice, type Form, type FormField, type Values, type Work } from "../parts/form.ts";
 import { anomalyWords, budgetWords as w, costWords, transferWords } from "../words/costs.ts";
 
@@ -67,10 +68,13 @@ export const createBudget: Form = {
   },
 };
 
-export const changeAmount = (b: Budget): Form => ({
+const amountForm = (b: Budget): Form => ({
   action: w.change, fields: [amountField(Number(b.BudgetLimit.Amount))],
   run: (v) => changeBudget("UpdateBudget", { NewBudget: { ...b, CalculatedSpend: undefined, BudgetLimit: { ...b.BudgetLimit, Amount: amountOf(v) } } }),
 });
+
+export const changeAmount = (b: Budget): Form =>
+  mergedAtSubmit(amountForm(b), async () => amountForm(await getBudget(b.BudgetName)));
 
 export const addAlert = ({ BudgetName }: Budget): Form => ({
   action: w.addAlert, fields: alertFields,
@@ -127,10 +131,18 @@ export const accountBudget = (b?: AccountBudget): Form => ({
     { kind: "check", name: "stops", label: w.stops, initial: b?.stops ?? true },
     { kind: "lines", name: "notify", label: w.notify, help: w.notifyHelp, optional: true, initial: b?.notify?.join("\n") ?? "" },
   ],
-  run: (v) => setAccountBudget(v.text("account"), {
-    amount: v.number("amount"), period: v.text("period"), from: v.text("from"), to: v.text("to") || "never",
-    stops: v.checked("stops"), notify: lines(v.text("notify")),
-  }),
+  run: (v) => {
+    const dates = { from: v.text("from"), to: v.text("to") || "never" };
+    const parts = {
+      amount: { amount: v.number("amount") },
+      period: { period: v.text("period"), ...dates },
+      from: { from: dates.from },
+      to: { to: dates.to },
+      stops: { stops: v.checked("stops") },
+      notify: { notify: lines(v.text("notify")) },
+    };
+    return setAccountBudget(v.text("account"), b === undefined ? Object.assign({}, ...Object.values(parts)) : changedParts<object>(v, parts));
+  },
 });
 
 export async function allocationTags(): Promise<Form> {
@@ -140,7 +152,9 @@ export async function allocationTags(): Promise<Form> {
     fields: [{ kind: "lines", name: "keys", label: costWords.tagKeys, help: costWords.tagKeysHelp, optional: true, initial: active.join("\n") }],
     run: async (v) => {
       const wanted = lines(v.text("keys"));
-      const changes = [...new Set([...active, ...wanted])].map((TagKey) => ({ TagKey, Status: wanted.includes(TagKey) ? "Active" : "Inactive" }));
+      const changes = [...new Set([...active, ...wanted])]
+        .filter((key) => active.includes(key) !== wanted.includes(key))
+        .map((TagKey) => ({ TagKey, Status: wanted.includes(TagKey) ? "Active" : "Inactive" }));
       if (changes.length === 0) return;
       await costExplorer("UpdateCostAllocationTagsStatus", { CostAllocationTagsStatus: changes });
     },

@@ -5,10 +5,12 @@ import { cloud } from "../data/cloud.ts";
 import { defaultRole, fis, getTemplate, nameOf, saveTemplate, startExperiment } from "../data/experiments.ts";
 import { describe, ifPermitted } from "../data/resources.ts";
 import { roleARN } from "../data/service-role.ts";
+import { merging } from "../parts/form-merge.ts";
 import { labelled, type Choice, type Form, type FormField, type Values } from "../parts/form.ts";
 import { go } from "../parts/route.ts";
 import { experimentWords as w } from "../words/experiments.ts";
 import { byLabel, choiceOf, instanceChoices } from "./network-fields.ts";
+import { previewRunningInstances, previewTaggedSubnets } from "./selector-preview.tsx";
 
 /** The action behind each fault, the key and type of its target, and the parameter for its duration. */
 const faults = {
@@ -77,6 +79,10 @@ export const createTemplate: Form = {
     { kind: "select", name: "alarm", label: w.alarm, initial: "none", choices: alarmChoices },
     { kind: "text", name: "role", label: w.role, help: w.roleHelp, initial: defaultRole.name },
   ],
+  preview: async (v) => {
+    if (!byTag(v)) return null;
+    return onSubnets(v) ? previewTaggedSubnets(v) : previewRunningInstances(v);
+  },
   run: async (v, work) => saveTemplate(v.region, { ...templateOf(v), roleArn: await roleARN(v.text("role"), defaultRole, work) }),
 };
 
@@ -101,7 +107,7 @@ export const createFromJSON: Form = {
   action: w.fromJSON, regional: true, fields: [documentField("")], run: async (v) => saveTemplate(v.region, documentOf(v)),
 };
 
-export async function editTemplate(region: string, id: string): Promise<Form> {
+async function templateForm(region: string, id: string): Promise<Form> {
   const template = without(await getTemplate(region, id), ...readOnly, "tags");
   template["experimentOptions"] = without(template["experimentOptions"], "accountTargeting"); // an update cannot change it
   return {
@@ -111,6 +117,8 @@ export async function editTemplate(region: string, id: string): Promise<Form> {
     run: async (v) => fis(region, "PATCH", `experimentTemplates/${id}`, { targets: {}, logConfiguration: {}, ...documentOf(v) }),
   };
 }
+
+export const editTemplate = merging(templateForm);
 
 export async function startForm(region: string, id: string): Promise<Form> {
   const template = await getTemplate(region, id);

@@ -3,6 +3,7 @@ import { listUsage } from "../data/accounts.ts";
 import { json } from "../data/api.ts";
 import { cloud } from "../data/cloud.ts";
 import type { OperatedLAN } from "../data/types.gen.ts";
+import { changedParts } from "../parts/form-merge.ts";
 import type { Form, FormField, Values } from "../parts/form.ts";
 import { lanWords } from "../words/lans.ts";
 
@@ -42,15 +43,23 @@ export const addLANForm = (): Form => ({
   },
 });
 
-/** Sends only the grants that the user changed, so that it does not undo someone else's revocation. */
+/** Sends only what the user changed, so that it does not undo someone else's change. */
 export const editLANForm = (l: OperatedLAN): Form => ({
   action: w.edit,
   text: w.editText,
   fields: settingFields(l),
   run: async (v) => {
     const typed = settingsOf(v), had = (l.accounts ?? []).map((a) => a.id), chosen = v.list("accounts");
-    const reset = Object.fromEntries(Object.keys(l.host_devices ?? {}).map((host) => [host, "default"]));
-    const settings = { ...typed, host_devices: { ...reset, ...typed.host_devices } };
+    const before = l.host_devices ?? {};
+    const exceptions = Object.keys({ ...before, ...typed.host_devices })
+      .filter((host) => before[host] !== typed.host_devices[host])
+      .map((host) => [host, typed.host_devices[host] ?? "default"]);
+    const settings = changedParts<object>(v, {
+      device: { device: typed.device },
+      vlan: { vlan: typed.vlan },
+      hosts: { host_devices: Object.fromEntries(exceptions) },
+    });
+
     const grant = chosen.filter((id) => !had.includes(id)), revoke = had.filter((id) => !chosen.includes(id));
     await json(`operator/lans/${l.name}/change`, "POST", { ...settings, grant, revoke });
   },

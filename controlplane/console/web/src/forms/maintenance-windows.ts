@@ -7,6 +7,7 @@ import { windowWords as w } from "../words/automation.ts";
 import { commandWords as c } from "../words/commands.ts";
 import { rateFields, rateOf, tagFields, tagOf } from "./commands.ts";
 import { localZone, scheduleFields, scheduleOf } from "./schedule-fields.ts";
+import { previewTaggedInstances, type Need } from "./selector-preview.tsx";
 
 function windowFields({ Name, Schedule, ScheduleTimezone = "UTC", Duration }: Omit<MaintenanceWindow, "WindowId" | "Enabled">): FormField[] {
   return [
@@ -54,9 +55,13 @@ async function registerTask(region: string, WindowId: string, Priority: number, 
   await ssm(region, "RegisterTaskWithMaintenanceWindow", { WindowId, Priority, Targets, ...taskOf(v) });
 }
 
+/** The other tasks act on an instance from outside. */
+const needs: Readonly<Record<string, Need>> = { patch: "patch", scan: "patch", shell: "command" };
+
 export const newWindow: Form = {
   action: w.create, text: w.task.permissions, regional: true,
   fields: [...windowFields({ Name: "", Schedule: "cron(0 22 ? * SUN *)", ScheduleTimezone: localZone, Duration: 4 }), ...taskFields],
+  preview: (v) => previewTaggedInstances(v.region, v, needs[v.text("task")]),
   run: async (v, work) => {
     const request = { ...windowOf(v), Cutoff: 0, AllowUnassociatedTargets: false };
     const { WindowId } = await ssm<MaintenanceWindow>(v.region, "CreateMaintenanceWindow", request);
@@ -68,11 +73,20 @@ export const newWindow: Form = {
 };
 
 export const editWindow = (region: string, old: MaintenanceWindow): Form => ({
-  action: w.edit, fields: windowFields(old), run: (v) => ssm(region, "UpdateMaintenanceWindow", { WindowId: old.WindowId, ...windowOf(v) }),
+  action: w.edit,
+  fields: windowFields(old),
+  run: (v) => ssm(region, "UpdateMaintenanceWindow", {
+    WindowId: old.WindowId,
+    ...(v.changed("name") && { Name: v.text("name") }),
+    ...(v.changed("day", "time", "schedule") && { Schedule: scheduleOf(v) }),
+    ...(v.changed("zone") && { ScheduleTimezone: v.text("zone") }),
+    ...(v.changed("hours") && { Duration: v.number("hours") }),
+  }),
 });
 
 /** The new task runs last, because tasks with the same priority could take two instances down together. */
 export const addTask = (region: string, id: string): Form => ({
   action: w.task.add, text: `${w.task.permissions} ${w.task.order}`, fields: taskFields,
+  preview: (v) => previewTaggedInstances(region, v, needs[v.text("task")]),
   run: async (v, work) => registerTask(region, id, ((await listTasks(region, id)).at(-1)?.Priority ?? 0) + 1, v, work),
 });

@@ -1,7 +1,8 @@
 /** Forms for traffic mirroring. */
 import { ec2, tagged, type Node } from "../data/api.ts";
 import { describe, type Kind, type Resource } from "../data/resources.ts";
-import { labelled, type Choice, type Form } from "../parts/form.ts";
+import { parsePeer } from "../data/rule-input.ts";
+import { labelled, type Choice, type Form, type Values } from "../parts/form.ts";
 import { mirror as w } from "../words/mirroring.ts";
 import { byLabel, choiceOf, deleteForm, instanceChoices, nameField } from "./network-fields.ts";
 
@@ -44,6 +45,8 @@ export const createFilterForm: Form = {
   },
 };
 
+const hasPorts = (v: Values): boolean => ["6", "17"].includes(v.text("protocol"));
+
 export const addRuleForm = (filter: Resource): Form => ({
   action: w.rules.add,
   fields: [
@@ -53,11 +56,12 @@ export const addRuleForm = (filter: Resource): Form => ({
     { kind: "select", name: "protocol", label: w.rules.protocol, initial: "", optional: true, choices: labelled(w.rules.protocols) },
     { kind: "text", name: "source", label: w.rules.source, initial: "0.0.0.0/0" },
     { kind: "text", name: "destination", label: w.rules.destination, initial: "0.0.0.0/0" },
-    { kind: "number", name: "port", label: w.rules.port, optional: true, min: 0, max: 65535, when: (v) => ["6", "17"].includes(v.text("protocol")) },
+    { kind: "check", name: "allPorts", label: w.rules.allPorts, when: hasPorts },
+    { kind: "number", name: "port", label: w.rules.port, min: 0, max: 65535, when: (v) => hasPorts(v) && !v.checked("allPorts") },
   ],
   run: (v) => ec2(filter.region, "CreateTrafficMirrorFilterRule", {
     TrafficMirrorFilterId: filter.id, TrafficDirection: v.text("direction"), RuleNumber: v.number("number"), RuleAction: v.text("action"),
-    Protocol: v.text("protocol") || undefined, SourceCidrBlock: v.text("source"), DestinationCidrBlock: v.text("destination"),
+    Protocol: v.text("protocol") || undefined, SourceCidrBlock: parsePeer(v.text("source")), DestinationCidrBlock: parsePeer(v.text("destination")),
     "DestinationPortRange.FromPort": v.text("port") || undefined, "DestinationPortRange.ToPort": v.text("port") || undefined,
   }),
 });

@@ -4,6 +4,7 @@ import {
   controlPolicy, isEnforcing, isOperator, listPolicies, listUnits, manages, notInUse, onlyTypes, organizations, pathOf, policiesOf,
   type Named, type Policy, type Root, type Unit, type WholePolicy,
 } from "../data/organization.ts";
+import { changedParts } from "../parts/form-merge.ts";
 import { labelled, type Choice, type Form, type FormField, type Values } from "../parts/form.ts";
 import { organizationWords as w } from "../words/organization.ts";
 
@@ -82,7 +83,14 @@ export const createPolicy = (root: Root): Form => ({
 
 export const editPolicy = (p: WholePolicy): Form => ({
   action: w.editPolicy, wide: true, fields: [nameField(p.Name), ...documentFields(p)],
-  run: (v) => organizations("UpdatePolicy", { PolicyId: p.Id, ...policyOf(v) }),
+  run: (v) => organizations("UpdatePolicy", {
+    PolicyId: p.Id,
+    ...changedParts<object>(v, {
+      name: { Name: v.text("name") },
+      description: { Description: v.text("description") },
+      document: { Content: v.text("document") },
+    }),
+  }),
 });
 
 export const attachToUnit = (p: Policy): Form => ({

@@ -58,7 +58,9 @@ export async function editServiceForm(region: string, service: Node): Promise<Fo
     text: service.text("serviceName"),
     fields: serviceFields(service.text("acceptanceRequired") === "true", had),
     run: async (v) => {
-      await ec2(region, "ModifyVpcEndpointServiceConfiguration", { ServiceId, AcceptanceRequired: String(v.checked("acceptance")) });
+      if (v.changed("acceptance")) {
+        await ec2(region, "ModifyVpcEndpointServiceConfiguration", { ServiceId, AcceptanceRequired: String(v.checked("acceptance")) });
+      }
       await setPrincipals(region, ServiceId, had, v);
     },
   };

@@ -1,5 +1,6 @@
 /** Forms that create, read, change and delete a secret. */
 import { ask, change, secrets, type Secret } from "../data/secrets.ts";
+import { changedParts, merging } from "../parts/form-merge.ts";
 import type { Form, FormField, Values } from "../parts/form.ts";
 import { Command } from "../parts/parts.tsx";
 import { secretWords as w } from "../words/secrets.ts";
@@ -27,7 +28,10 @@ export const createSecret: Form = {
 
 export const editSecret = (s: Secret): Form => ({
   action: w.edit, fields: settings(s),
-  run: (v) => change(s, "UpdateSecret", { Description: v.text("description"), KmsKeyId: v.text("key") === (s.KmsKeyId ?? "") ? undefined : v.text("key") }),
+  run: (v) => change(s, "UpdateSecret", changedParts<Record<string, string>>(v, {
+    description: { Description: v.text("description") },
+    key: { KmsKeyId: v.text("key") },
+  })),
 });
 
 export const putValue = (s: Secret): Form => ({
@@ -52,7 +56,7 @@ export const deleteSecret = (s: Secret): Form => ({
   run: (v) => change(s, "DeleteSecret", v.checked("force") ? { ForceDeleteWithoutRecovery: true } : { RecoveryWindowInDays: v.number("days") }),
 });
 
-export async function editPolicy(s: Secret): Promise<Form> {
+async function policyForm(s: Secret): Promise<Form> {
   const { ResourcePolicy = "" } = await ask<{ ResourcePolicy?: string }>(s, "GetResourcePolicy");
   return {
     action: w.policy,
@@ -65,3 +69,5 @@ export async function editPolicy(s: Secret): Promise<Form> {
       : change(s, "PutResourcePolicy", { ResourcePolicy: v.text("policy"), BlockPublicPolicy: v.checked("block") }),
   };
 }
+
+export const editPolicy = merging(policyForm);

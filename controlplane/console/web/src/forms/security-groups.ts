@@ -3,6 +3,7 @@ import { ec2 } from "../data/api.ts";
 import { cloud, type Instance } from "../data/cloud.ts";
 import type { Resource } from "../data/resources.ts";
 import { createSecurityGroup } from "../data/security-groups.ts";
+import { mergedAtSubmit } from "../parts/form-merge.ts";
 import type { Form } from "../parts/form.ts";
 import { net } from "../words/network.ts";
 import { choicesInVpc, createInVpcForm, deleteForm, vpcField } from "./network-fields.ts";
@@ -17,7 +18,7 @@ export const createGroupForm: Form = {
   run: (v, work) => createSecurityGroup(v.region, { vpc: v.text("vpc"), name: v.text("name"), description: v.text("description") || v.text("name") }, work),
 };
 
-export const changeGroupsForm = (i: Instance): Form => ({
+const groupsForm = (i: Instance): Form => ({
   action: w.change,
   text: w.changeHelp(i.name || i.id),
   fields: [{ kind: "several", name: "groups", label: w.many, initial: i.groups, choices: () => choicesInVpc(i.region, "group", i.vpc) }],
@@ -25,6 +26,11 @@ export const changeGroupsForm = (i: Instance): Form => ({
     await ec2(i.region, "ModifyInstanceAttribute", { InstanceId: i.id, GroupId: v.list("groups") });
     await cloud.some([i.id]);
   },
+});
+
+export const changeGroupsForm = (i: Instance): Form => mergedAtSubmit(groupsForm(i), async () => {
+  await cloud.some([i.id]);
+  return groupsForm(cloud.instances.get(i.id) ?? i);
 });
 
 export const createACLForm = createInVpcForm(net.acl.create, net.acl.help, "CreateNetworkAcl", "network-acl");

@@ -96,7 +96,11 @@ export const resizeVolumeForm = (volume: Volume): Form => ({
     { kind: "select", name: "type", label: w.type, help: w.typeHelp, initial: volume.type, choices: types },
     { kind: "number", name: "iops", label: w.iops, initial: 100, min: 100, when: (v) => v.text("type").startsWith("io") && !volume.type.startsWith("io") },
   ],
-  run: (v) => ec2(volume.region, "ModifyVolume", { VolumeId: volume.id, ...shape(v), Size: v.text("size") || undefined }),
+  run: (v) => ec2(volume.region, "ModifyVolume", {
+    VolumeId: volume.id,
+    Size: v.text("size") || undefined,
+    ...(v.changed("type") && { VolumeType: v.text("type"), Iops: v.text("iops") || undefined }),
+  }),
 });
 
 /**

@@ -5,6 +5,7 @@ import { listUsage } from "../data/accounts.ts";
 import { cloud } from "../data/cloud.ts";
 import type { AccountContents, AccountUsage } from "../data/types.gen.ts";
 import { Losses, Resources, removalForm, resumeForm, stopForm } from "../forms/account-state.tsx";
+import { accountLinkForm } from "../forms/teachers.tsx";
 import { useResource } from "../parts/answer.ts";
 import { Id } from "../parts/cells.tsx";
 import { FormButton } from "../parts/form-button.tsx";
@@ -12,6 +13,7 @@ import { Head } from "../parts/head.tsx";
 import { Part, ErrorMessage } from "../parts/parts.tsx";
 import { Status } from "../parts/status.tsx";
 import { accountStateWords as w } from "../words/account-state.ts";
+import { teacherWords } from "../words/teachers.ts";
 
 async function load(id: string): Promise<(AccountUsage & AccountContents) | undefined> {
   const account = (await listUsage()).find((a) => a.id === id);
@@ -22,6 +24,7 @@ function Buttons({ account }: { account: AccountUsage }): VNode {
   const { state } = account, foreign = account.id !== cloud.session?.account;
   return (
     <span class="push row wrap">
+      {foreign && state === "active" && <FormButton label={teacherWords.link} form={() => accountLinkForm(account)} />}
       {state === "active" && <FormButton label={w.stop.button} form={() => stopForm(account, "stop")} />}
       {foreign && state === "active" && <FormButton label={w.suspend.button} form={() => stopForm(account, "suspend")} />}
       {state === "suspended" && <FormButton label={w.resume.button} form={() => resumeForm(account)} />}

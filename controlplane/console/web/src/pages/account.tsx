@@ -13,7 +13,7 @@ import { Meter, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { setQuery, useRoute } from "../parts/route.ts";
 import { DraftInput } from "../parts/draft.tsx";
 import { useSorted } from "../parts/sorted.tsx";
-import { count, moment, since, words } from "../words.ts";
+import { count, dateTime, moment, since, words } from "../words.ts";
 import { Security } from "./credentials.tsx";
 
 const w = words.account;
@@ -89,7 +89,7 @@ const system = (agent: string): string => agent.match(/Android|iPhone|iPad|Windo
 
 export const Sessions = (): VNode => (
   <List main global title={w.sessions} none={w.noSessions} columns={[[w.browser], [w.from, "p2"], [w.since], [w.until, "p2"]]} load={async () => (await json<ListedSession[]>("sessions")).map((s): Row => ({
-    id: s.id, cells: [<>{s.here ? <Condition is="running">{w.here}</Condition> : [browser(s.agent), system(s.agent)].filter((t) => t !== "").join(", ")}</>, s.from, <time dateTime={s.issued} title={moment(new Date(s.issued))}>{w.ago(since(new Date(s.issued)))}</time>, <data value={Date.parse(s.ends)}>{moment(new Date(s.ends)).slice(0, 17)}</data>],
+    id: s.id, cells: [<>{s.here ? <Condition is="running">{w.here}</Condition> : [browser(s.agent), system(s.agent)].filter((t) => t !== "").join(", ")}</>, s.from, <time dateTime={s.issued} title={moment(new Date(s.issued))}>{w.ago(since(new Date(s.issued)))}</time>, <data value={Date.parse(s.ends)}>{dateTime(new Date(s.ends))}</data>],
     actions: s.here ? [] : [{ name: w.end, sure: w.ends(s.from), run: () => json(`sessions/${s.id}`, "DELETE") }],
   }))} />
 );

@@ -11,7 +11,7 @@ import { scheduleText } from "../forms/schedule-fields.ts";
 import { Called, Link, When } from "../parts/cells.tsx";
 import { Head } from "../parts/head.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
-import { moment, words } from "../words.ts";
+import { dateTime, moment, words } from "../words.ts";
 import { awsBackupWords as w } from "../words/aws-backup.ts";
 import { Explained } from "./command.tsx";
 
@@ -75,7 +75,7 @@ const source = (x: Point | BackupJob): VNode =>
 const progress = (j: BackupJob | RestoreJob): string => `${Number(j.PercentDone)}%`;
 
 const exactTime = (at: Date): VNode =>
-  <time dateTime={at.toISOString()} title={moment(at)}>{at.toLocaleString("en-GB", { dateStyle: "medium", timeStyle: "short" })}</time>;
+  <time dateTime={at.toISOString()} title={moment(at)}>{dateTime(at)}</time>;
 
 const pointRows = async (region: string): Promise<Row[]> => (await listPoints(region)).map((p) => {
   const created = new Date(p.CreationDate * 1000), expires = dateOf(p.CalculatedLifecycle?.DeleteAt);

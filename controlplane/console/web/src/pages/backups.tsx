@@ -14,7 +14,7 @@ import { Condition } from "../parts/mark.tsx";
 import { Menu } from "../parts/menu.tsx";
 import { Command, Part, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { useSorted } from "../parts/sorted.tsx";
-import { count, moment, since } from "../words.ts";
+import { count, dateTime, moment, since } from "../words.ts";
 import { backupWords as w, mebibytes } from "../words/backups.ts";
 
 /** Runs long work outside a dialog. It shows `text` until the work returns its result. */
@@ -57,7 +57,7 @@ function Line({ b, busy, run }: { b: Backup; busy: boolean; run: Run }): VNode {
   const open = b.state === "running" || b.state === "recording", holdsData = ["complete", "incomplete", "damaged"].includes(b.state);
   return (
     <tr>
-      <td class="long"><time title={b.id}>{new Date(b.begun).toLocaleString("en-GB")}</time></td>
+      <td class="long"><time dateTime={b.begun} title={`${moment(new Date(b.begun))}, ${b.id}`}>{dateTime(new Date(b.begun))}</time></td>
       <td class="tall">
         <Condition is={open ? "pending" : b.state === "complete" ? "running" : "failed"}>{b.state}</Condition>
         {b.reasons?.slice(0, 5).map((reason) => <p key={reason} class="why">{reason}</p>)}

@@ -5,7 +5,7 @@ import { requestCertificateForm, validationForm } from "../forms/certificates.ts
 import { Called } from "../parts/cells.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { Condition } from "../parts/mark.tsx";
-import { words } from "../words.ts";
+import { dateOnly, words } from "../words.ts";
 import { certificates as w } from "../words/certificates.ts";
 
 async function certificateRow(region: string, c: Summary): Promise<Row> {
@@ -17,7 +17,8 @@ async function certificateRow(region: string, c: Summary): Promise<Row> {
     cells: [
       <Called name={c.DomainName} id="" />,
       <><Condition is={shape}>{w.statuses[c.Status] ?? c.Status}</Condition>{problem !== "" && <p class="why reason">{problem}</p>}</>,
-      requested ? w.requested : w.imported, c.NotAfter === undefined ? "" : new Date(c.NotAfter * 1000).toISOString().slice(0, 10),
+      requested ? w.requested : w.imported,
+      c.NotAfter === undefined ? "" : <data value={c.NotAfter}>{dateOnly(new Date(c.NotAfter * 1000))}</data>,
     ],
     actions: [...(requested ? [formAction(w.validation, () => validationForm(region, c.CertificateArn))] : []), ...(c.InUse ? [] : [remove])],
   };

@@ -1,37 +1,38 @@
 /** All classes, and one class with its students. For the operator and for teachers. */
 import type { VNode } from "preact";
-import { classProgress, classUsage, listClasses, listStudents } from "../data/classes.ts";
-import { cloud } from "../data/cloud.ts";
+import { classProgress, classUsage, findClass, listClasses, listStudents } from "../data/classes.ts";
+import { listProgress } from "../data/course.ts";
 import { fleetLink } from "../data/fleet.ts";
 import { save } from "../data/key.ts";
 import { money } from "../data/money.ts";
-import type { Class, Student } from "../data/types.gen.ts";
+import type { Class, CourseProgress, Student } from "../data/types.gen.ts";
 import { beginVisit, classLink } from "../data/visit.ts";
 import { removalForm, resumeForm } from "../forms/account-state.tsx";
 import { importForm, linksForm } from "../forms/class-roster.tsx";
-import { createClassForm, deleteForm, lastDay, quotaLabels, settingsForm, stopForm } from "../forms/classes.tsx";
+import { createClassForm, deleteForm, settingsForm, stopForm } from "../forms/classes.tsx";
+import { inviteTeacherForm } from "../forms/teachers.tsx";
 import { useResource } from "../parts/answer.ts";
-import { Called, Link } from "../parts/cells.tsx";
-import { FormButton } from "../parts/form-button.tsx";
+import { Link } from "../parts/cells.tsx";
+import { openForm, type Form } from "../parts/form.ts";
 import { Head } from "../parts/head.tsx";
+import { Loading, Tabs } from "../parts/layout.tsx";
 import { List, formAction, type Action, type Row } from "../parts/list.tsx";
+import { Menu, type MenuItem } from "../parts/menu.tsx";
 import { ErrorMessage, useWork } from "../parts/parts.tsx";
-import { count } from "../words.ts";
+import { count, words } from "../words.ts";
 import { classWords as w } from "../words/classes.ts";
-import { CourseProgress } from "./course-progress.tsx";
+import { teacherWords } from "../words/teachers.ts";
+import { ClassSettings, budgetOf, isOperator, lastDayOf } from "./class-settings.tsx";
+import { latestStep, progressCells } from "./course-progress.tsx";
 
 const t = w.columns;
 const classColumns = [[t.name], [t.state], [w.students, "num"], [t.ends, "p2"], [t.budget, "p2"]] as const;
 const studentColumns = [
-  [t.student], [t.account, "p3"], [t.state, "p2"], [t.running, "num p2"], [t.volumes, "num p3"], [t.spent, "num p2"], [t.budget, "num"],
+  [t.student], [t.state, "p3"], [t.running, "num p2"], [t.volumes, "num p3"], [t.spent, "num p2"], [t.budget, "num p2"], [t.progress], [t.latest, "p3"],
 ] as const;
 
-const isOperator = (): boolean => cloud.session?.operator === true;
-
-const budgetOf = (c: Class): string => (c.budget === 0 ? w.unset : w.perStudent(money(c.budget, c.currency), c.budget_period));
-
 const classRow = (c: Class): Row =>
-  ({ id: c.name, cells: [<Link to={classLink(c.name)} name={c.name} />, c.state, count(c.size), lastDay(c.ends), budgetOf(c)], actions: [] });
+  ({ id: c.name, cells: [<Link to={classLink(c.name)} name={c.name} />, c.state, count(c.size), lastDayOf(c), budgetOf(c)], actions: [] });
 
 function budgetUse({ budget: b }: Student): VNode | string {
   if (b === undefined || b.state === "inactive") return "";
@@ -52,50 +53,73 @@ function studentActions(c: Class, s: Student): Action[] {
   ];
 }
 
-const studentRow = (c: Class, s: Student): Row => ({
-  id: [s.account, s.email, s.student_id].join(" "), // the filter searches it
-  cells: [
-    <Called name={s.name || s.email} id={s.account_name} />, s.account_name, <span title={s.problem}>{s.state}</span>,
-    isOperator() ? <Link to={fleetLink({ account: s.account })} name={w.share(s.running, s.instances)} /> : w.share(s.running, s.instances),
-    `${count(s.volume_gib)} GiB`,
-    money(s.spent, c.currency), budgetUse(s),
-  ],
-  actions: studentActions(c, s),
-});
+function studentRow(c: Class, s: Student, progress: CourseProgress | undefined): Row {
+  const running = w.share(s.running, s.instances);
+  return {
+    id: [s.account, s.email, s.student_id].join(" "), // the filter searches it
+    cells: [
+      <div class="student"><bdi>{s.name || s.email}</bdi> <span class="faint">{s.account_name}</span></div>,
+      <span title={s.problem}>{s.state}</span>,
+      isOperator() ? <Link to={fleetLink({ account: s.account })} name={running} /> : running,
+      `${count(s.volume_gib)} GiB`,
+      money(s.spent, c.currency),
+      budgetUse(s),
+      progressCells(progress),
+      latestStep(progress),
+    ],
+    actions: studentActions(c, s),
+  };
+}
+
+async function studentRows(c: Class): Promise<Row[]> {
+  const [students, progress] = await Promise.all([listStudents(c.name), listProgress(c.name)]);
+  const byAccount = new Map(progress.map((p) => [p.Account, p]));
+  return students.map((s) => studentRow(c, s, byAccount.get(s.account)));
+}
 
 function Actions({ of: c }: { of: Class }): VNode {
   const [busy, error, run] = useWork();
-  const download = (label: string, what: string, load: (c: Class) => Promise<string>): VNode =>
-    <button class="btn small" disabled={busy} onClick={() => run(async () => save(`${c.name}-${what}.csv`, await load(c)))}>{label}</button>;
+  const active = c.state === "active";
+  const opens = (name: string, form: () => Form | Promise<Form>, danger = false): MenuItem =>
+    ({ name: `${name}…`, danger, run: () => run(async () => openForm(await form())) });
+  const download = (name: string, what: string, load: (c: Class) => Promise<string>): MenuItem =>
+    ({ name, disabled: busy, run: () => run(async () => save(`${c.name}-${what}.csv`, await load(c))) });
+
   return (
     <span class="push row wrap">
-      <FormButton label={w.stop} form={() => stopForm(c.name)} />
       <ErrorMessage of={error} />
-      {download(w.export, "usage", classUsage)}
-      {download(w.exportProgress, "progress", classProgress)}
-      <FormButton label={w.change} form={() => settingsForm(c, isOperator())} />
-      {isOperator() && <FormButton label={w.delete} form={() => deleteForm(c.name)} />}
+      {active && <button class="btn main" onClick={() => openForm(importForm(c.name))}>{w.import}…</button>}
+      {isOperator() && <button class="btn" onClick={() => openForm(inviteTeacherForm(c.name))}>{teacherWords.invite}…</button>}
+      <button class="btn" onClick={() => openForm(settingsForm(c, isOperator()))}>{w.change}…</button>
+      <Menu label={words.actionsOf(c.name)} text={w.menu} items={[
+        active && opens(w.links, () => linksForm(c.name)),
+        download(w.export, "usage", classUsage),
+        download(w.exportProgress, "progress", classProgress),
+        opens(w.stop, () => stopForm(c.name), true),
+        isOperator() && opens(w.delete, () => deleteForm(c.name), true),
+      ]} />
     </span>
   );
 }
 
-export function ClassPage({ name }: { name: string }): VNode {
-  const [c, error] = useResource(async () => (await listClasses()).find((other) => other.name === name), true);
-  if (!c) return <><h1>{name}</h1><ErrorMessage of={c === null ? w.gone(name) : error} /></>;
-  const settings = [
-    [t.ends, lastDay(c.ends)], [t.budget, budgetOf(c)], [w.maxRunTime, c.max_run_time], [w.idleStop, c.idle_stop],
-    [w.teachers, c.teachers?.join(", ")],
-    ...Object.entries(c.quotas ?? {}).map(([quota, limit]) => [quotaLabels[quota] ?? quota, count(limit)]),
-  ];
+export function ClassPage({ name, tab }: { name: string; tab: string }): VNode {
+  const [c, error] = useResource(() => findClass(name), true);
+  if (c === undefined && error === null) return <><Head title={name} /><Loading /></>;
+  if (!c) return <><Head title={name} /><ErrorMessage of={c === null ? w.gone(name) : error} /></>;
+
+  const students = classLink(name);
+  const settings = `${students}/settings`;
   return (
     <>
-      <Head title={name}>{c.state !== "deleting" && <Actions of={c} />}</Head>
+      <Head title={name}>
+        {c.state !== "deleting" && <Actions of={c} />}
+        <p class="sum">{w.keyFacts(lastDayOf(c), budgetOf(c), c.teachers?.join(", ") || w.unset)}</p>
+      </Head>
       {c.state !== "active" && <p class="notice warn">{c.state === "ended" ? w.ended : w.deleting(c.size)}</p>}
-      <dl class="facts">{settings.map(([label, value]) => <><dt>{label}</dt><dd>{value || w.unset}</dd></>)}</dl>
-      <List global polled title={w.students} none={w.noStudents} columns={studentColumns}
-        load={async () => (await listStudents(name)).map((s) => studentRow(c, s))}
-        create={c.state === "active" ? [importForm(name), linksForm(name)] : []} />
-      {c.size > 0 && <CourseProgress ofClass={name} />}
+      <Tabs label={name} tabs={[[w.students, students], [w.settingsTab, settings]]} current={tab === "" ? students : settings} />
+      {tab === ""
+        ? <List global polled title={w.students} none={w.noStudents} columns={studentColumns} load={() => studentRows(c)} />
+        : <ClassSettings of={c} />}
     </>
   );
 }

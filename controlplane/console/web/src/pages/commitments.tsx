@@ -4,6 +4,7 @@ import { monthlyUse, offerings, purchases } from "../data/commitments.ts";
 import { buyForm } from "../forms/prices.ts";
 import { Head } from "../parts/head.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
+import { dateOnly } from "../words.ts";
 import { priceWords } from "../words/prices.ts";
 
 const { prices: w, offerings: o, purchases: p, use: u } = priceWords;
@@ -15,7 +16,7 @@ const summaryRows = async (region: string): Promise<Row[]> => (await monthlyUse(
 }));
 
 const purchaseRows = async (region: string): Promise<Row[]> => (await purchases(region)).map((x) => ({
-  id: x.id, cells: [<span class="reason">{x.description}</span>, String(x.count), x.price, x.state, x.end.slice(0, 10)], actions: [],
+  id: x.id, cells: [<span class="reason">{x.description}</span>, String(x.count), x.price, x.state, <time dateTime={x.end}>{dateOnly(new Date(x.end))}</time>], actions: [],
 }));
 
 const offeringRows = async (region: string): Promise<Row[]> => (await offerings(region)).map((x) => ({

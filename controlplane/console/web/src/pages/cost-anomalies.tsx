@@ -9,10 +9,11 @@ import { useResource } from "../parts/answer.ts";
 import { Head } from "../parts/head.tsx";
 import { List, type Row } from "../parts/list.tsx";
 import { explained } from "../parts/mark.tsx";
-import { words } from "../words.ts";
+import { dateOnly, words } from "../words.ts";
 import { anomalyWords as w, budgetWords, costWords } from "../words/costs.ts";
 
-const dayOf = (time: string): string => time.slice(0, 10);
+/** Costs have days in UTC, which must not move with the browser's time zone. */
+const dayOf = (time: string): string => dateOnly(new Date(`${time.slice(0, 10)}T12:00`));
 
 const monitorRow = ({ MonitorArn: id, MonitorName: name, LastEvaluatedDate: last }: Monitor): Row => ({
   id, cells: [name, last ? explained("running", w.watching, w.checked(dayOf(last))) : explained("pending", w.waiting, w.waitingWhy)],

@@ -1,6 +1,7 @@
 /** The list of file systems, and a file system's page. */
 import type { VNode } from "preact";
 import { ignoring } from "../data/api.ts";
+import { deleteMountTarget } from "../data/file-system-access.ts";
 import { asTagged, efs, listFileSystems, mountTargets, pageOf, regionOf, sizeOf, type FileSystem, type MountTarget } from "../data/file-systems.ts";
 import { sh } from "../data/shell.ts";
 import { addMountTarget, createFileSystem, editGroups, growFileSystem } from "../forms/file-systems.ts";
@@ -32,7 +33,7 @@ export const FileSystemList = (): VNode => (
 
 function targetRow(region: string, t: MountTarget): Row {
   const id = t.MountTargetId;
-  const run = (): Promise<unknown> => efs(region, "DELETE", `mount-targets/${id}`);
+  const run = (): Promise<unknown> => deleteMountTarget(region, t);
   return {
     id, cells: [t.IpAddress, t.AvailabilityZoneName, <Id of={t.SubnetId} />, t.LifeCycleState],
     actions: [formAction(w.editGroups, () => editGroups(region, t)), { name: words.lists.delete, sure: w.targetGoes(t.IpAddress), run }],

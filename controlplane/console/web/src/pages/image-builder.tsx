@@ -14,7 +14,7 @@ import { FormButton } from "../parts/form-button.tsx";
 import { Head } from "../parts/head.tsx";
 import { List, type Row } from "../parts/list.tsx";
 import { ErrorMessage, Part } from "../parts/parts.tsx";
-import { words } from "../words.ts";
+import { dateTime, moment, words } from "../words.ts";
 import { builderWords as w } from "../words/image-builder.ts";
 import { Explained } from "./command.tsx";
 
@@ -29,7 +29,7 @@ const scheduleOf = ({ schedule: s }: Pipeline): string => (s ? scheduleText(s.sc
 
 function nextBuild(p: Pipeline): VNode | string {
   if (p.dateNextRun === undefined) return p.status === "ENABLED" ? w.pipeline.never : w.pipeline.disabled;
-  return <time dateTime={p.dateNextRun}>{new Date(p.dateNextRun).toLocaleString("en-GB", { timeZoneName: "short" })}</time>;
+  return <time dateTime={p.dateNextRun} title={moment(new Date(p.dateNextRun))}>{dateTime(new Date(p.dateNextRun))}</time>;
 }
 
 const pipelineRows = async (region: string): Promise<Row[]> => (await listAll<Pipeline>(region, "ImagePipeline")).map((p) => ({

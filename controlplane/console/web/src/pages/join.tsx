@@ -1,4 +1,4 @@
-/** The page behind a student's sign-in link. Only submitting a password uses up the link, so a mail scanner can open it. */
+/** The page behind a sign-in link. Only submitting a password uses up the link, so a mail scanner can open it. */
 import type { VNode } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { json, messageOf } from "../data/api.ts";
@@ -9,7 +9,19 @@ import { classWords } from "../words/classes.ts";
 
 const w = classWords.join;
 
-interface Invitation { readonly class: string; readonly name: string; readonly account: string; readonly account_name: string }
+interface Invitation {
+  /** The class and the name of a student. They are empty for any other account. */
+  readonly class: string;
+  readonly name: string;
+  readonly teaches?: string;
+  readonly account: string;
+  readonly account_name: string;
+}
+
+function firstPage(of: Invitation): string {
+  if (of.class !== "") return "/learn";
+  return of.teaches === undefined ? "/" : "/classes";
+}
 
 /** Ignores the punctuation that mail programs add to a link, and removes the error code from a refusal. */
 const invitation = (password = ""): Promise<Invitation> =>
@@ -24,13 +36,13 @@ function ChoosePassword({ of }: { of: Invitation }): VNode {
     await invitation(password);
     const signIn = `/?${new URLSearchParams({ account: of.account_name, user: "root" })}`;
     const login = { Account: of.account, User: "root", Password: password };
-    location.replace(await json("session", "POST", login).then(() => "/learn", () => signIn));
+    location.replace(await json("session", "POST", login).then(() => firstPage(of), () => signIn));
   });
   const input = (ref: typeof first) => (id: string): VNode =>
     <input class="input" id={id} ref={ref} type="password" autocomplete="new-password" required />;
   return (
     <form class="stack" onSubmit={submit}>
-      <h2>{w.welcome(of.class)}{of.name !== "" && <>, <bdi>{of.name}</bdi></>}</h2>
+      <h2>{w.welcome(of.class || (of.teaches ?? "Mica"))}{of.name !== "" && <>, <bdi>{of.name}</bdi></>}</h2>
       <p>{w.later}</p>
       <dl class="facts"><dt>{classWords.columns.account}</dt><dd><code>{of.account_name}</code></dd><dt>{w.user}</dt><dd><code>root</code></dd></dl>
       <Field label={w.password} help={w.passwordHelp}>{input(first)}</Field>

@@ -5,6 +5,7 @@ import { json } from "../data/api.ts";
 import type { Session } from "../data/types.gen.ts";
 import { Sheets } from "../parts/mark.tsx";
 import { ErrorMessage, useSubmit } from "../parts/parts.tsx";
+import { dateTime } from "../words.ts";
 import { loginWords as w } from "../words/sign-on.ts";
 import { SignIn } from "./signin.tsx";
 
@@ -21,7 +22,7 @@ function Approve({ session, signOut }: { session: Session; signOut: () => void }
   return (
     <form class="stack" onSubmit={approve}>
       <h2>{w.title}</h2>
-      <p>{w.grants(new Date(session.ends).toLocaleString())}</p>
+      <p>{w.grants(dateTime(new Date(session.ends)))}</p>
       <dl class="facts">
         <dt>{w.account}</dt><dd><bdi>{session.account_name ?? session.account}</bdi></dd>
         <dt>{w.user}</dt><dd><bdi>{session.person ?? session.user}</bdi></dd>

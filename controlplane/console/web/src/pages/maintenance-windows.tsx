@@ -15,7 +15,7 @@ import { Head } from "../parts/head.tsx";
 import { List, type Row } from "../parts/list.tsx";
 import { ErrorMessage, Part } from "../parts/parts.tsx";
 import { useRoute } from "../parts/route.ts";
-import { words } from "../words.ts";
+import { dateTime, words } from "../words.ts";
 import { windowWords as w } from "../words/automation.ts";
 import { commandWords as c } from "../words/commands.ts";
 import { stepName } from "./automations.tsx";
@@ -24,13 +24,18 @@ import { Explained, Outcome } from "./command.tsx";
 /** Spells a window's status as commands do: TIMED_OUT is TimedOut. */
 const statusOf = (status: string): string => status.split("_").map((word) => word.charAt(0) + word.slice(1).toLowerCase()).join("");
 
-const startOf = (e: Execution): string => new Date(e.StartTime * 1000).toLocaleString("en-GB", { timeZoneName: "short" });
+const startOf = (e: Execution): string => dateTime(new Date(e.StartTime * 1000));
 
 const scheduleOf = (m: MaintenanceWindow): string =>
   scheduleText(m.Schedule, m.ScheduleTimezone) + (m.ScheduleOffset ? w.offset(m.ScheduleOffset) : "");
 
-/** The time is in the window's zone. */
-const nextRun = (m: MaintenanceWindow): string => (m.Enabled ? m.NextExecutionTime?.slice(0, 16).replace("T", " ") ?? w.never : w.disabled);
+function nextRun({ Enabled, NextExecutionTime }: MaintenanceWindow): string {
+  if (!Enabled) return w.disabled;
+  if (NextExecutionTime === undefined) return w.never;
+
+  // Without its offset, the time stays in the window's zone, like the schedule beside it.
+  return dateTime(new Date(NextExecutionTime.slice(0, 16)));
+}
 
 const windowRows = async (region: string): Promise<Row[]> => Promise.all((await listWindows(region)).map(async (m) => {
   const { WindowId } = m, [last] = await listExecutions(region, WindowId, 1).catch(() => []); // a user may be allowed only the list

@@ -4,6 +4,7 @@ import { json } from "../data/api.ts";
 import type { Commitment, Offering, Prices as PriceList } from "../data/types.gen.ts";
 import { currencyForm, offeringForm, priceForm, setPrice } from "../forms/prices.ts";
 import { List, formAction, type Row } from "../parts/list.tsx";
+import { dateOnly } from "../words.ts";
 import { priceWords } from "../words/prices.ts";
 
 const { prices: w, offerings: o, purchases: p } = priceWords;
@@ -21,7 +22,7 @@ const offeringRows = async (): Promise<Row[]> => (await json<Offering[]>("operat
 }));
 
 const purchaseRows = async (): Promise<Row[]> => (await json<Commitment[]>("operator/commitments")).map((x) => ({
-  id: x.id, cells: [x.account_name, <span class="reason">{x.offering.description}</span>, String(x.count), x.state, x.end.slice(0, 10)],
+  id: x.id, cells: [x.account_name, <span class="reason">{x.offering.description}</span>, String(x.count), x.state, <time dateTime={x.end}>{dateOnly(new Date(x.end))}</time>],
   actions: x.state === "active" ? [{ name: p.end, sure: p.endsNow, run: () => json(`operator/commitments/${x.id}/end`, "POST") }] : [],
 }));
 

@@ -2,7 +2,6 @@
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { ec2, filtered, type Node } from "../data/api.ts";
-import { parsePorts, toCIDR } from "../data/cidr.ts";
 import { useCloud, type Instance } from "../data/cloud.ts";
 import { groupToOpen, sharedWarning } from "../data/groups.ts";
 import { useLoaded } from "../data/hooks.ts";
@@ -13,7 +12,8 @@ import { quoted, sh } from "../data/shell.ts";
 import { changeGroupsForm } from "../forms/security-groups.ts";
 import { confirm, openForm } from "../parts/form.ts";
 import { Mark } from "../parts/mark.tsx";
-import { Command, Part, ErrorMessage, useWork } from "../parts/parts.tsx";
+import { Command, Part, ErrorMessage } from "../parts/parts.tsx";
+import { RuleEditor, type NewRule } from "../parts/rule-editor.tsx";
 import { ipv6Words } from "../words/ipv6.ts";
 import { net } from "../words/network.ts";
 import { words } from "../words.ts";
@@ -68,38 +68,12 @@ export function SSH({ i, closed }: { i: Instance; closed: boolean }): VNode | nu
 
 /** Opens a TCP or UDP port or range. It asks first if the rule would also apply to other instances. */
 function OpenPort({ i, opened }: { i: Instance; opened: () => void }): VNode {
-  const [busy, error, run] = useWork();
-  const [protocol, setProtocol] = useState("tcp");
-  const [ports, setPorts] = useState("");
-  const [source, setSource] = useState("");
-  const open = async (): Promise<void> => {
-    const group = groupToOpen(i), warning = sharedWarning(group, i), [from, to] = parsePorts(ports), typed = source.trim();
-    const range = !typed.includes(":") ? toCIDR(typed || "0.0.0.0/0") : typed.includes("/") ? typed : `${typed}/128`;
-    const authorize = async (): Promise<void> => {
-      await ec2(i.region, "AuthorizeSecurityGroupIngress", { GroupId: group, ...permission(protocol, [from, to], range) });
-      setPorts("");
-      opened();
-    };
-    if (warning === "") await authorize();
-    else confirm({ action: w.openShared, text: warning, run: authorize });
+  const group = groupToOpen(i);
+  const add = async (rule: NewRule): Promise<void> => {
+    await ec2(i.region, "AuthorizeSecurityGroupIngress", { GroupId: group, ...permission(rule.protocol, rule.ports, rule.peer) });
+    opened();
   };
-  return (
-    <>
-      <form class="row wrap" onSubmit={(e) => { e.preventDefault(); run(open); }}>
-        <select class="input port" aria-label={net.group.protocol} value={protocol} onChange={(e) => setProtocol(e.currentTarget.value)}>
-          <option value="tcp">{w.protocols.tcp}</option>
-          <option value="udp">{w.protocols.udp}</option>
-        </select>
-        <input
-          class="input kind" required aria-label={w.portLabel} placeholder={w.portLabel} title={net.group.ports}
-          value={ports} onInput={(e) => setPorts(e.currentTarget.value)}
-        />
-        <input class="input cidr" aria-label={w.fromLabel} placeholder="0.0.0.0/0" value={source} onInput={(e) => setSource(e.currentTarget.value)} />
-        <button class="btn" disabled={busy}>{w.open}</button>
-      </form>
-      <ErrorMessage of={error} />
-    </>
-  );
+  return <RuleEditor of="instance" shared={() => sharedWarning(group, i)} add={add} />;
 }
 
 export function Reach({ i }: { i: Instance }): VNode {

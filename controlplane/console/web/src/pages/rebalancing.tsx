@@ -7,6 +7,7 @@ import { fleetLink } from "../data/fleet.ts";
 import type { RebalanceMove, RebalancePlan, Rebalancing as State } from "../data/types.gen.ts";
 import { useResource } from "../parts/answer.ts";
 import { Link, When } from "../parts/cells.tsx";
+import { changedParts } from "../parts/form-merge.ts";
 import { openForm, type Form } from "../parts/form.ts";
 import { Condition, Mark } from "../parts/mark.tsx";
 import { Command, Dialog, Part, ErrorMessage, useWork } from "../parts/parts.tsx";
@@ -25,8 +26,13 @@ const settingsForm = (now: State): Form => ({
     { kind: "number", name: "moves", label: w.maxMoves, min: 1, max: 8, initial: now.MaxMoves },
   ],
   run: async (v) => {
-    const cpu = v.number("cpu"), memory = v.number("memory"), seconds = Math.round(v.number("period") * 60), moves = v.number("moves");
-    await json("operator/rebalancing", "PUT", { enabled: true, cpu_percent: cpu, memory_percent: memory, period_seconds: seconds, max_moves: moves });
+    const changes = changedParts<object>(v, {
+      cpu: { cpu_percent: v.number("cpu") },
+      memory: { memory_percent: v.number("memory") },
+      period: { period_seconds: Math.round(v.number("period") * 60) },
+      moves: { max_moves: v.number("moves") },
+    });
+    await json("operator/rebalancing", "PUT", { ...(!now.Enabled && { enabled: true }), ...changes });
   },
 });
 

@@ -1,7 +1,7 @@
 /** The editors of security groups and network ACLs. They mark rules that have no effect. */
 import type { VNode } from "preact";
-import { useEffect, useRef, useState } from "preact/hooks";
-import { ec2, filtered, type Node } from "../data/api.ts";
+import { useEffect, useState } from "preact/hooks";
+import { ec2, filtered, type Node, type Params } from "../data/api.ts";
 import { useCloud } from "../data/cloud.ts";
 import { membersOf, sharedWarning } from "../data/groups.ts";
 import { isDualStack } from "../data/ipv6.ts";
@@ -11,6 +11,7 @@ import { confirm } from "../parts/form.ts";
 import { Head } from "../parts/head.tsx";
 import { Mark, Named } from "../parts/mark.tsx";
 import { Part, ErrorMessage, useWork } from "../parts/parts.tsx";
+import { RuleEditor, type NewRule } from "../parts/rule-editor.tsx";
 import { ipv6Words } from "../words/ipv6.ts";
 import { plural, words } from "../words.ts";
 
@@ -24,40 +25,31 @@ const names: Record<string, string> = { "6": "tcp", "17": "udp", "1": "icmp", "5
 
 const rangeText = (peer: string): string => (peer === "0.0.0.0/0" ? w.anyone : peer === "::/0" ? ipv6Words.anyone : peer);
 
-/** The protocol that the form's choice means: ICMP with an IPv6 range is ICMPv6. */
-const protocolOf = (g: Given): string => (g.protocol === "icmp" && g.peer.includes(":") ? "icmpv6" : g.protocol);
-
 function portsOf(r: Rule): string {
   if (r.protocol === "-1") return w.any;
   if (r.protocol.startsWith("icmp")) return words.reach.ping;
   return r.from === -1 ? r.protocol : words.reach.port(r.protocol, String(r.from), String(r.to));
 }
 
-/** The form's fields: a protocol, a port or port range, and a peer. */
-interface Given { readonly protocol: string; readonly from: string; readonly to: string; readonly peer: string; readonly note: string; readonly number: string; readonly allow: boolean }
+interface SideProps {
+  readonly lines: readonly Line[];
+  readonly egress: boolean;
+  readonly acl: boolean;
+  readonly remove: (l: Line) => void;
+  readonly add: (rule: NewRule) => Promise<unknown>;
+  readonly shared?: () => string;
+}
 
-function Side({ title, lines, busy, remove, add, acl }: { title: string; lines: readonly Line[]; busy: boolean; remove: (l: Line) => void; add: (g: Given) => void; acl: boolean }): VNode {
-  const form = useRef<HTMLFormElement>(null);
-  const send = (e: SubmitEvent): void => {
-    e.preventDefault();
-    const f = new FormData(form.current ?? undefined), text = (name: string): string => String(f.get(name) ?? "").trim();
-    const [from = "", to = from] = text("ports").split("-").map((p) => p.trim());
-    add({ protocol: text("protocol"), from, to, peer: text("peer") || "0.0.0.0/0", note: text("note"), number: text("number"), allow: text("allow") !== "deny" });
-  };
+/** The inbound or the outbound rules, with the fields that add one. */
+function Side({ lines: all, egress, acl, remove, ...editor }: SideProps): VNode {
+  const lines = all.filter((l) => l.egress === egress);
   return (
-    <Part title={title}>
+    <Part title={egress ? w.out : w.in}>
       {lines.length === 0 ? <p class="quiet">{w.nobody}</p> : (
-        <ul class="reach">{lines.map((l) => <li key={l.id}><Mark is={l.allows ? "running" : "no"} /><div><p>{acl && <span class="faint">{l.id} </span>}<b>{l.title}</b> {l.what}</p>{l.note !== "" && <p class="quiet">{l.note}</p>}{l.mark !== "" && <p class={l.idle ? "why marked" : "why"}>{l.mark}</p>}</div>{l.remove !== undefined && <button class="btn plain small" disabled={busy} onClick={() => remove(l)}>{w.remove}</button>}</li>)}</ul>
+        <ul class="reach">{lines.map((l) => <li key={l.id}><Mark is={l.allows ? "running" : "no"} /><div><p>{acl && <span class="faint">{l.id} </span>}<b>{l.title}</b> {l.what}</p>{l.note !== "" && <p class="quiet">{l.note}</p>}{l.mark !== "" && <p class={l.idle ? "why marked" : "why"}>{l.mark}</p>}</div>{l.remove !== undefined && <button class="btn plain small" onClick={() => remove(l)}>{w.remove}</button>}</li>)}</ul>
       )}
       {acl && <p class="quiet">{w.rest}</p>}
-      <form class="row wrap" ref={form} onSubmit={send}>
-        {acl && <><input class="input port" name="number" required inputMode="numeric" pattern="[0-9]{1,5}" aria-label="Rule number" placeholder="Number" /><select class="input kind" name="allow" aria-label={`${w.allow} or ${w.deny}`}><option value="allow">{w.allow}</option><option value="deny">{w.deny}</option></select></>}
-        <select class="input kind" name="protocol" aria-label={words.reach.protocol}>{Object.entries(words.reach.protocols).map(([k, name]) => <option key={k} value={k}>{name}</option>)}<option value="-1">{w.every}</option></select>
-        <input class="input port" name="ports" pattern="[0-9]{1,5}( *- *[0-9]{1,5})?" aria-label={words.reach.portLabel} placeholder={words.reach.portLabel} />
-        <input class="input cidr" name="peer" aria-label={w.who} title={w.who} placeholder="0.0.0.0/0" />
-        {!acl && <input class="input cidr" name="note" maxLength={255} aria-label={w.note} placeholder={w.note} />}
-        <button class="btn" disabled={busy}>{w.add}</button>
-      </form>
+      <RuleEditor of={acl ? "acl" : "group"} egress={egress} {...editor} />
     </Part>
   );
 }
@@ -69,28 +61,33 @@ async function find(regions: readonly string[], ask: (region: string) => Promise
   return found?.node === undefined ? null : { region: found.region, node: found.node };
 }
 
-/** The state that both editors share. It loads the rules, tracks the running action, and reloads after each change. */
-function useEditor(look: (regions: readonly string[]) => Promise<void>): { readonly busy: boolean; readonly error: unknown; readonly act: (f: () => Promise<unknown>, warning?: string) => void; readonly remove: (l: Line, warning?: string) => void } {
+interface Editor {
+  readonly error: unknown;
+  readonly change: (f: () => Promise<unknown>) => Promise<void>;
+  readonly remove: (l: Line, warning?: string) => void;
+}
+
+/** The state that both editors share. It loads the rules, and reloads them after each change. */
+function useEditor(look: (regions: readonly string[]) => Promise<void>): Editor {
   const c = useCloud();
   const regions = c.regions;
   const [changes, count] = useState(0);
-  const [, unread, read] = useWork();
-  const [busy, error, run] = useWork();
+  const [, error, read] = useWork();
   useEffect(() => read(() => look(regions)), [regions.join(" "), c.rest, changes]);
   const change = async (f: () => Promise<unknown>): Promise<void> => {
     await f();
     count((n) => n + 1);
   };
   return {
-    busy, error: error ?? unread,
-    act: (f, warning = "") => (warning === "" ? run(() => change(f)) : confirm({ action: words.reach.openShared, text: warning, run: () => change(f) })),
+    error,
+    change,
     remove: (l, warning = "") => confirm({ action: w.removeRule, text: `${w.goes(`${l.title} ${l.what}`)} ${warning}`, run: () => change(async () => l.remove?.()) }),
   };
 }
 
 export function Group({ id }: { id: string }): VNode {
   const [group, setGroup] = useState<{ readonly region: string; readonly name: string; readonly what: string; readonly lines: readonly Line[] } | null | undefined>(undefined);
-  const { busy, error, act, remove } = useEditor(async (regions) => {
+  const { error, change, remove } = useEditor(async (regions) => {
     const g = await find(regions, async (r) => (await ec2(r, "DescribeSecurityGroups", filtered({ "group-id": id }))).list("securityGroupInfo")[0]);
     if (g === null) return setGroup(null);
     const [all, groups] = await Promise.all([ec2(g.region, "DescribeSecurityGroupRules", filtered({ "group-id": id })), ec2(g.region, "DescribeSecurityGroups")]);
@@ -109,12 +106,12 @@ export function Group({ id }: { id: string }): VNode {
   if (group === null) return <p>{w.missing(id)}</p>;
   if (group === undefined) return <ErrorMessage of={error} />;
   const members = membersOf(id), warning = members.length === 1 ? "" : sharedWarning(id);
-  const add = (egress: boolean) => (g: Given): void => act(async () => {
-    const ports = g.protocol === "-1" ? [] : g.protocol === "icmp" ? [-1, -1] : g.from === "" ? [0, 65535] : [g.from, g.to];
-    const rule = permission(protocolOf(g), ports, g.peer, g.note || undefined);
-    await ec2(group.region, egress ? "AuthorizeSecurityGroupEgress" : "AuthorizeSecurityGroupIngress", { GroupId: id, ...rule });
-  }, warning);
-  const side = (egress: boolean): VNode => <Side title={egress ? w.out : w.in} acl={false} lines={group.lines.filter((l) => l.egress === egress)} busy={busy} remove={(l) => remove(l, warning)} add={add(egress)} />;
+  const add = (egress: boolean) => (rule: NewRule): Promise<void> => change(() => {
+    const action = egress ? "AuthorizeSecurityGroupEgress" : "AuthorizeSecurityGroupIngress";
+    return ec2(group.region, action, { GroupId: id, ...permission(rule.protocol, rule.ports, rule.peer, rule.note || undefined) });
+  });
+  const side = (egress: boolean): VNode =>
+    <Side acl={false} egress={egress} lines={group.lines} remove={(l) => remove(l, warning)} add={add(egress)} shared={() => warning} />;
   return (
     <>
       <Head title={group.name}><span class="quiet">{group.what}</span><span class="id">{id}</span></Head>
@@ -125,9 +122,19 @@ export function Group({ id }: { id: string }): VNode {
   );
 }
 
+function entryOf({ number: RuleNumber, allows, protocol, ports: [from, to], peer }: NewRule): Params {
+  return {
+    RuleNumber,
+    RuleAction: allows ? "allow" : "deny",
+    Protocol: Object.keys(names).find((code) => names[code] === protocol) ?? protocol,
+    [peer.includes(":") ? "Ipv6CidrBlock" : "CidrBlock"]: peer,
+    ...(protocol.startsWith("icmp") ? { "Icmp.Type": from, "Icmp.Code": to } : { "PortRange.From": from, "PortRange.To": to }),
+  };
+}
+
 export function Acl({ id }: { id: string }): VNode {
   const [acl, setAcl] = useState<{ readonly region: string; readonly name: string; readonly lines: readonly Line[] } | null | undefined>(undefined);
-  const { busy, error, act, remove } = useEditor(async (regions) => {
+  const { error, change, remove } = useEditor(async (regions) => {
     const a = await find(regions, async (r) => (await ec2(r, "DescribeNetworkAcls", filtered({ "network-acl-id": id }))).list("networkAclSet")[0]);
     if (a === null) return setAcl(null);
     const entries = a.node.list("entrySet").map((e) => ({
@@ -143,12 +150,9 @@ export function Acl({ id }: { id: string }): VNode {
   });
   if (acl === null) return <p>{w.missing(id)}</p>;
   if (acl === undefined) return <ErrorMessage of={error} />;
-  const add = (egress: boolean) => (g: Given): void => act(() => ec2(acl.region, "CreateNetworkAclEntry", {
-    NetworkAclId: id, RuleNumber: g.number, Egress: egress, RuleAction: g.allow ? "allow" : "deny", Protocol: { tcp: "6", udp: "17", icmp: "1", icmpv6: "58" }[protocolOf(g)] ?? g.protocol,
-    ...(g.peer.includes(":") ? { Ipv6CidrBlock: g.peer } : { CidrBlock: g.peer }),
-    ...(g.protocol === "icmp" ? { "Icmp.Type": -1, "Icmp.Code": -1 } : g.protocol === "-1" ? {} : { "PortRange.From": g.from || 0, "PortRange.To": g.to || 65535 }),
-  }));
-  const side = (egress: boolean): VNode => <Side title={egress ? w.out : w.in} acl lines={acl.lines.filter((l) => l.egress === egress)} busy={busy} remove={remove} add={add(egress)} />;
+  const add = (egress: boolean) => (rule: NewRule): Promise<void> =>
+    change(() => ec2(acl.region, "CreateNetworkAclEntry", { NetworkAclId: id, Egress: egress, ...entryOf(rule) }));
+  const side = (egress: boolean): VNode => <Side acl egress={egress} lines={acl.lines} remove={remove} add={add(egress)} />;
   return (
     <>
       <Head title={acl.name}><span class="id">{id}</span></Head>

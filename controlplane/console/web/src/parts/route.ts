@@ -23,8 +23,9 @@ export function go(to: string, replace = false): void {
 document.addEventListener("click", (e) => {
   const link = (e.target as Element).closest("a");
   if (link === null || e.defaultPrevented || e.button !== 0 || e.ctrlKey || e.metaKey || e.shiftKey || link.origin !== location.origin || link.target !== "" || link.getAttribute("href")?.startsWith("#")) return;
+  if (link.hasAttribute("download")) return;
   e.preventDefault();
-  go(link.pathname + link.search);
+  go(link.pathname + link.search + link.hash);
 });
 
 export function useRoute(): URL {

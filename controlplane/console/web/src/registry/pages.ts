@@ -4,6 +4,7 @@ import { awsBackup } from "./aws-backup.ts";
 import { config } from "./config.ts";
 import { experiments } from "./experiments.ts";
 import { fileSystems } from "./file-systems.ts";
+import { help } from "./help.ts";
 import { hosts, replication } from "./hosts.ts";
 import { imageBuilder } from "./image-builder.ts";
 import { inspector } from "./inspector.ts";
@@ -238,11 +239,11 @@ export const pages: readonly Page[] = [
   }),
   page({
     title: "Classes", addresses: ["/classes"], audience: "teachers", group: "Accounts",
-    keywords: "students roster teacher grades", finds: ["classes", "students"], command: "operator/classes",
+    keywords: "students roster teacher invite appoint grades", finds: ["classes", "students"], command: "operator/classes",
     view: async () => (await import("../pages/classes.tsx")).Classes,
   }),
   page({
-    title: "Class", addresses: ["/classes/{name}"], audience: "teachers", parent: "/classes",
+    title: "Class", addresses: ["/classes/{name}", "/classes/{name}/{tab:settings}"], audience: "teachers", parent: "/classes",
     command: "operator/classes/*/students",
     view: async () => (await import("../pages/classes.tsx")).ClassPage,
   }),
@@ -403,6 +404,7 @@ export const pages: readonly Page[] = [
     command: "GetExercise",
     view: async () => (await import("../pages/learn.tsx")).Lesson,
   }),
+  ...help,
 
   page({
     title: "Password and MFA", addresses: ["/account/security"], group: "My account",

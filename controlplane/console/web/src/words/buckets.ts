@@ -1,6 +1,6 @@
 /** The texts of the pages for S3. */
 import type { BucketSize } from "../data/s3-folders.ts";
-import { count, moment, plural } from "../words.ts";
+import { count, dateOnly, moment, plural } from "../words.ts";
 import { bytes } from "./sizes.ts";
 
 /** Writes the control characters of a key as escapes, such as \x0a. */
@@ -81,7 +81,7 @@ export const bucketWords = {
   policyHelp: "A JSON policy that names principals. Leave it empty to remove the policy.",
 
   rules: "Lifecycle rules", noRules: "No rules. Objects stay until you delete them.", addRule: "Add rule", effect: "Effect",
-  ruleHelp: "Enter at least one number of days. The rule also deletes existing objects.", prefixHelp: "Leave it empty for all objects.",
+  ruleHelp: "Enter at least one number of days. The rule also deletes existing objects.", allObjects: "Apply to all objects in the bucket",
   days: "Expire objects after days", noncurrentDays: "Delete noncurrent versions after days", uploadDays: "Abort incomplete uploads after days",
   enable: "Enable", disable: "Disable", ruleGoes: (id: string): string => `The rule ${id} will be deleted.`,
   ruleStarts: (id: string): string => `The rule ${id} will delete the objects that it matches.`,
@@ -89,7 +89,7 @@ export const bucketWords = {
   ruleParts: {
     Prefix: (p) => `prefix ${p}`, Tag: (t) => `tag ${t}`,
     ObjectSizeGreaterThan: (n) => `larger than ${bytes(Number(n))}`, ObjectSizeLessThan: (n) => `smaller than ${bytes(Number(n))}`,
-    Days: (n) => `expire after ${days(n)}`, Date: (d) => `expire on ${d.slice(0, 10)}`, ExpiredObjectDeleteMarker: () => "remove expired delete markers",
+    Days: (n) => `expire after ${days(n)}`, Date: (d) => `expire on ${dateOnly(new Date(`${d.slice(0, 10)}T12:00`))}`, ExpiredObjectDeleteMarker: () => "remove expired delete markers",
     NoncurrentDays: (n) => `delete noncurrent versions after ${days(n)}`, NewerNoncurrentVersions: (n) => `keep ${plural(Number(n), "noncurrent version")}`,
     DaysAfterInitiation: (n) => `abort uploads after ${days(n)}`,
   } as Readonly<Record<string, (value: string) => string>>,

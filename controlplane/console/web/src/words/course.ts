@@ -20,6 +20,7 @@ export const courseWords = {
   refresh: "Refresh",
   cleanup: "Clean up",
   progress: {
+    exercises: "Exercises",
     title: "Course progress",
     none: "Nobody has completed a step yet.",
     account: "Account",

@@ -48,5 +48,6 @@ export const mirror = {
     source: "Source CIDR",
     destination: "Destination CIDR",
     port: "Destination port",
+    allPorts: "All ports",
   },
 };

@@ -1,0 +1,22 @@
+/** The texts about a class's teachers, and about the sign-in links of accounts. */
+export const teacherWords = {
+  title: "Teachers",
+  none: "This class has no teachers, so only the operator runs it.",
+  account: "Account",
+  invite: "Invite teacher",
+  inviteText: "This creates an account that can run this class, and a link with which the teacher chooses a password.",
+  name: "Account name",
+  nameHelp: "The teacher signs in with this name. It cannot be changed.",
+  appoint: "Appoint existing account",
+  appointText: "The account's root user can run this class. Its other users cannot.",
+  choose: "Choose an account",
+  remove: "Remove",
+  removes: (name: string) => `${name} can no longer run this class. The account is kept.`,
+  link: "Create sign-in link",
+  linkText: (name: string) => `The link lets somebody choose the password of the root user of ${name}. An earlier link stops working.`,
+  onlyUnused: "It works only while the account has no root password and owns nothing.",
+  recover: "Also if the account is in use",
+  recoverHelp: "The link then replaces the root password, turns off its MFA, and opens everything that the account owns.",
+  once: (name: string, until: string) => `Send this link to the owner of ${name}. It is shown only now, and works once until ${until}.`,
+  loopback: "This link works only on your machine. Open the console at the address that others use, and create a new link.",
+};
