@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/controlplane/compute/quota"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
@@ -54,6 +55,7 @@ func TestALinkDoesNotOpenAnAccountInUse(t *testing.T) {
 
 func TestAccountsAreOrderedByName(t *testing.T) {
 	c := newClassroom(t)
+	c.api.Quotas.Usage = func(store.Reader, string, string, *quota.Quota) (int, bool) { return 0, false }
 	for _, name := range []string{"Zoe", "bob", "amy", "Carl"} {
 		c.must("POST", "/v1/accounts", fmt.Sprintf(`{"name": %q}`, name), new(any))
 	}

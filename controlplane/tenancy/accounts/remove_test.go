@@ -31,6 +31,7 @@ var notOfAccounts = map[string]string{
 		"classes organizations single_sign_on usage_settings price_lists offerings replication_settings api_addresses advisory_feeds advisory_sets",
 	"backups keep a deleted account until they expire":       "backup_plans backups",
 	"the operator's, and they end when their bucket is gone": "bucket_jobs",
+	"the operator's notifications about problems":            "problem_targets seen_problems",
 	"the operator's, and they end when their data is gone":   "peer_copies",
 	"the operator's, see TestDeletionRevokesHardware":        "lans devices",
 	"the leader deletes them when their store is reachable":  "kept_buckets",

@@ -138,7 +138,7 @@ func (o *owner) runWindow(id string) {
 
 	o.open("Maintenance windows")
 	o.ClickInRow("patch-web", "Enable")
-	o.seesRow("Asia/Tokyo", "2099-01-31 22:00")
+	o.seesRow("Asia/Tokyo", "31 Jan 2099, 22:00")
 	o.Sees("aws ssm update-maintenance-window")
 	o.ClickInRow("patch-web", "Delete")
 	o.Submit()

@@ -65,7 +65,7 @@ func TestConsoleIPv6(t *testing.T) {
 	o.Click("Assign IPv6 address…")
 	o.Submit("Address or prefix", address.Next().String())
 	o.Sees(address.Next().String())
-	o.Do(chromedp.SendKeys(`form input.cidr[placeholder="0.0.0.0/0"]`, "::/0"), chromedp.SendKeys(`form input[placeholder="Port"]`, "8443\r"))
+	o.Do(chromedp.SendKeys(`form input[name="peer"]`, "::/0"), chromedp.SendKeys(`form input[placeholder="Port"]`, "8443\r"))
 	o.Sees("Any IPv6 address")
 	o.describedOne("DescribeSecurityGroups", "groupId", "ip-permission.ipv6-cidr", "::/0", "ip-permission.to-port", "8443")
 	o.Inspect("instance with IPv6")

@@ -13,3 +13,7 @@ declare module "node:assert/strict" {
 declare module "node:child_process" {
   export function execFileSync(program: string, args: readonly string[], options: { encoding: "utf8" }): string;
 }
+
+declare module "node:fs" {
+  export function existsSync(path: string): boolean;
+}

@@ -6,6 +6,7 @@ import { accountName } from "../data/fleet-search.ts";
 import type { Device } from "../data/types.gen.ts";
 import { choicesOf, type Form } from "../parts/form.ts";
 import { deviceWords as w } from "../words/devices.ts";
+import { byLabel } from "./network-fields.ts";
 
 /** The value of the account field for a device without a grant. */
 const forTypes = "types";
@@ -22,7 +23,10 @@ export const addDeviceForm = (): Form => ({
     { name: "class", label: w.columns.class, kind: "text", help: w.add.classHelp },
     {
       name: "account", label: w.add.account, kind: "select", help: w.add.accountHelp, initial: forTypes,
-      choices: [{ value: forTypes, label: w.add.types }, ...Object.keys(cloud.fleet.Accounts).map((id) => ({ value: id, label: w.add.only(accountName(id)) }))],
+      choices: [
+        { value: forTypes, label: w.add.types },
+        ...byLabel(Object.keys(cloud.fleet.Accounts).map((id) => ({ value: id, label: w.add.only(accountName(id)) }))),
+      ],
     },
     { name: "noWipe", label: w.add.noWipe, kind: "check", when: (v) => v.text("account") === forTypes },
   ],

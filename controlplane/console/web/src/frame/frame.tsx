@@ -1,5 +1,5 @@
 /** The frame around every page: the navigation, the search box, the equivalent command, and the state of the connection. */
-import { Plus, Search } from "lucide";
+import { BookOpen, Plus, Search } from "lucide";
 import type { ComponentChildren, VNode } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { cloud, useCloud } from "../data/cloud.ts";
@@ -44,6 +44,7 @@ function SearchBox(): VNode {
 export function Frame({ route: { page, address }, session, children }: { route: Route; session: Session; children: ComponentChildren }): VNode {
   const c = useCloud(), path = useRoute().pathname;
   const visible = pages.filter((p) => maySee(p, session)), parent = parentOf(visible, page);
+  const guide = page.manual ?? parent?.manual;
   useShortcuts(visible);
 
   // A keyboard or a screen reader continues in the page that was just opened.
@@ -61,6 +62,7 @@ export function Frame({ route: { page, address }, session, children }: { route: 
       <header class="bar">
         <SearchBox />
         <span class="push row">
+          {guide !== undefined && <a class="btn plain p2" href={`/manual/${guide}`}><Icon of={BookOpen} />{words.manual}</a>}
           {path !== "/launch" && <a class="btn" href="/launch"><Icon of={Plus} />{words.launch}</a>}
           <UserMenu session={session} pages={visible} />
         </span>

@@ -9,6 +9,7 @@ export const automation: readonly Page[] = [
     keywords: "schedule patching security updates weekly ssm",
     finds: [async () => (await finders()).maintenanceWindows],
     command: "DescribeMaintenanceWindows",
+    manual: "how-to/maintenance-windows",
     view: async () => (await import("../pages/maintenance-windows.tsx")).MaintenanceWindows,
   }),
   page({
@@ -21,6 +22,7 @@ export const automation: readonly Page[] = [
     keywords: "runbooks approve reject ssm",
     finds: [async () => (await finders()).automations],
     command: "DescribeAutomationExecutions",
+    manual: "how-to/runbooks",
     view: async () => (await import("../pages/automations.tsx")).Automations,
   }),
   page({

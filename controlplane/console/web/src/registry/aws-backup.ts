@@ -9,6 +9,7 @@ export const awsBackup: readonly Page[] = [
     keywords: "back up schedule tag vaults retention",
     finds: [async () => (await finders()).backupPlans, async () => (await finders()).backupVaults],
     command: "backup/backup/plans/",
+    manual: "how-to/aws-backup",
     view: async () => (await import("../pages/aws-backup.tsx")).BackupPlans,
   }),
   page({
@@ -16,6 +17,7 @@ export const awsBackup: readonly Page[] = [
     keywords: "restore backups",
     finds: [async () => (await finders()).recoveryPoints],
     command: "backup/*/recovery-points/",
+    manual: "how-to/aws-backup",
     view: async () => (await import("../pages/aws-backup.tsx")).RecoveryPoints,
   }),
   page({
@@ -23,6 +25,7 @@ export const awsBackup: readonly Page[] = [
     keywords: "restore jobs",
     finds: [async () => (await finders()).backupJobs],
     command: "backup/backup-jobs/",
+    manual: "how-to/aws-backup",
     view: async () => (await import("../pages/aws-backup.tsx")).BackupJobs,
   }),
 ];

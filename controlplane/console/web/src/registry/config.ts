@@ -9,6 +9,7 @@ export const config: readonly Page[] = [
     keywords: "compliance remediation recorder recording",
     finds: [async () => (await finders()).configRules],
     command: "DescribeComplianceByConfigRule",
+    manual: "how-to/aws-config",
     view: async () => (await import("../pages/config.tsx")).ConfigRules,
   }),
   page({
@@ -20,6 +21,7 @@ export const config: readonly Page[] = [
     keywords: "changes timeline configuration items",
     finds: [async () => (await finders()).recordedResources],
     command: "GetDiscoveredResourceCounts",
+    manual: "how-to/aws-config",
     view: async () => (await import("../pages/config-history.tsx")).RecordedResources,
   }),
   page({

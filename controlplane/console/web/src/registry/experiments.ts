@@ -9,6 +9,7 @@ export const experiments: readonly Page[] = [
     keywords: "fault injection chaos fis",
     finds: [async () => (await finders()).experimentTemplates, async () => (await finders()).experiments],
     command: "fis/experiments",
+    manual: "how-to/experiments",
     view: async () => (await import("../pages/experiments.tsx")).Experiments,
   }),
   page({

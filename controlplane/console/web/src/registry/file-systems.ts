@@ -10,6 +10,7 @@ export const fileSystems: readonly Page[] = [
     keywords: "efs nfs mount shared storage",
     finds: [async () => (await finders()).fileSystems],
     command: "elasticfilesystem/*/file-systems",
+    manual: "how-to/file-systems",
     view: async () => (await import("../pages/file-systems.tsx")).FileSystemList,
   }),
   page({

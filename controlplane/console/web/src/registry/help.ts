@@ -10,6 +10,7 @@ export const help: readonly Page[] = [
   page({
     title: "Command line", addresses: ["/command-line"], group: "Help",
     keywords: "download mica client cli aws terraform login ca certificate endpoint",
+    manual: "how-to/client",
     view: async () => (await import("../pages/command-line.tsx")).CommandLine,
   }),
 ];

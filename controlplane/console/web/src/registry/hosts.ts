@@ -6,6 +6,7 @@ export const hosts: readonly Page[] = [
     title: "Hosts", addresses: ["/hosts"], audience: "operator", group: "Hosts", phone: true, keys: "go",
     keywords: "nodes machines load add join token doctor cordon drain retire remove failover migrate",
     finds: ["hosts"], command: "operator/hosts",
+    manual: "how-to/cluster",
     view: async () => (await import("../pages/hosts.tsx")).Hosts,
   }),
   page({
@@ -17,11 +18,13 @@ export const hosts: readonly Page[] = [
   page({
     title: "Cluster", addresses: ["/cluster"], audience: "operator", group: "Hosts",
     keywords: "servers quorum leader raft log cpu model rebalancing migrate encryption wireguard bgp",
+    manual: "how-to/cluster",
     view: async () => (await import("../pages/cluster.tsx")).Cluster,
   }),
   page({
     title: "Devices", addresses: ["/devices"], audience: "operator", group: "Hosts",
     keywords: "gpu pci usb disk passthrough dedicated cores numa",
+    manual: "how-to/devices",
     view: async () => (await import("../pages/host-hardware.tsx")).Devices,
   }),
 ];
@@ -29,5 +32,6 @@ export const hosts: readonly Page[] = [
 export const replication = page({
   title: "Replication", addresses: ["/replication"], audience: "operator", group: "Backups",
   keywords: "replicas failover high availability ha recovery peer copies lag", command: "operator/replication",
+  manual: "how-to/replication",
   view: async () => (await import("../pages/replication.tsx")).ReplicationPage,
 });

@@ -9,6 +9,7 @@ export const imageBuilder: readonly Page[] = [
     keywords: "builder golden base recipe weekly",
     finds: [async () => (await finders()).imagePipelines],
     command: "ListImagePipelines",
+    manual: "how-to/image-builder",
     view: async () => (await import("../pages/image-builder.tsx")).ImagePipelines,
   }),
   page({
@@ -21,6 +22,7 @@ export const imageBuilder: readonly Page[] = [
     keywords: "builder steps",
     finds: [async () => (await finders()).imageBuilds],
     command: "ListImageBuildVersions",
+    manual: "how-to/image-builder",
     view: async () => (await import("../pages/image-builder.tsx")).ImageBuilds,
   }),
   page({

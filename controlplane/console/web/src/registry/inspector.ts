@@ -9,6 +9,7 @@ export const inspector: readonly Page[] = [
     keywords: "cve findings scan packages open ports",
     finds: [async () => (await finders()).scans],
     command: "inspector2/findings/aggregation/list",
+    manual: "how-to/inspector",
     view: async () => (await import("../pages/inspector.tsx")).Vulnerabilities,
   }),
   page({
@@ -21,6 +22,7 @@ export const inspector: readonly Page[] = [
     keywords: "osv cve advisories",
     finds: [async () => (await finders()).advisoryFeeds],
     command: "operator/advisories",
+    manual: "how-to/inspector",
     view: async () => (await import("../pages/inspector.tsx")).AdvisoryFeeds,
   }),
 ];

@@ -9,6 +9,7 @@ export const organization: readonly Page[] = [
     keywords: "organizations units ou scp service control policies restrict instance types",
     finds: [async () => (await finders()).units, async () => (await finders()).controlPolicies],
     command: "ListPolicies",
+    manual: "how-to/organizations",
     view: async () => (await import("../pages/organization.tsx")).Organization,
   }),
   page({

@@ -53,6 +53,9 @@ export interface Page<Address extends string = string> {
   /** The page's resources, which search finds too. An entry names a finder of the core, or loads a service's own finder. */
   readonly finds?: readonly (keyof typeof finders | (() => Promise<Finder>))[];
 
+  /** The page's guide, as a path below docs without ".md". The page of one resource has its parent's guide by default. */
+  readonly manual?: string;
+
   /**
    * The request whose equivalent command the page shows, once the page has sent it. It is the name of an action, or else a
    * path in which * stands for any text. Of several, the page sends one. See `nameOf` in data/requests.ts.

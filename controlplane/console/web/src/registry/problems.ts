@@ -6,6 +6,7 @@ export const problems: readonly Page[] = [
     title: "Problems", addresses: ["/problems"], group: "Monitoring",
     keywords: "health status warnings failures alerts mute notifications mail webhook",
     command: "problems*",
+    manual: "how-to/problems",
     view: async () => (await import("../pages/problems.tsx")).Problems,
   }),
 ];

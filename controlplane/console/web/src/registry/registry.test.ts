@@ -1,4 +1,5 @@
 import { deepEqual, equal, ok } from "node:assert/strict";
+import { existsSync } from "node:fs";
 import { test } from "node:test";
 import manual from "../../../../../docs/how-to/console.md";
 import { parentOf, sectionsOf, shortcutOf } from "./navigation.ts";
@@ -59,6 +60,13 @@ test("a page has the audience of its parent", () => {
     const parent = parentOf(pages, page);
     ok(parent?.group, `${page.title} needs a parent in the navigation`);
     equal(page.audience, parent.audience, page.title);
+  }
+});
+
+test("every page of the navigation has a guide that exists", () => {
+  for (const { title, group, manual: guide } of pages) {
+    if (group !== undefined && title !== "Manual") ok(guide, `${title} needs a guide`);
+    if (guide !== undefined) ok(existsSync(`../../docs/${guide}.md`), `docs/${guide}.md does not exist`);
   }
 });
 

@@ -9,6 +9,7 @@ export const secrets: readonly Page[] = [
     keywords: "manager token credentials",
     finds: [async () => (await finders()).secrets],
     command: "ListSecrets",
+    manual: "how-to/secrets",
     view: async () => (await import("../pages/secrets.tsx")).Secrets,
   }),
   page({

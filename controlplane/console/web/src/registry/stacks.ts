@@ -9,6 +9,7 @@ export const stacks: readonly Page[] = [
     keywords: "cloudformation template change set drift deploy cdk",
     finds: [async () => (await finders()).stacks],
     command: "DescribeStacks",
+    manual: "how-to/cloudformation",
     view: async () => (await import("../pages/stacks.tsx")).Stacks,
   }),
   page({
