@@ -43,6 +43,7 @@ export async function startRunbook(region: string, DocumentName: string): Promis
 
   return {
     action: w.starts(DocumentName), submit: w.start, fields: [...targetFields, ...others.map(parameterField)],
+    previewAfter: "value",
     ...(target !== undefined && { preview: async (v: Values) => (each(v) ? previewTaggedInstances(region, v) : null) }),
     run: async (v) => {
       const started = await ssm<{ AutomationExecutionId: string }>(region, "StartAutomationExecution", {

@@ -40,6 +40,7 @@ export const newPlan: Form = {
     { kind: "text", name: "name", label: w.name }, ...tagFields,
     ...scheduleFields("cron(0 1 ? * * *)", localZone, w.plan.expressions), ...destinationFields,
   ],
+  previewAfter: "value",
   preview: previewBackupSelection,
   run: async (v, work) => {
     const name = v.text("name"), { BackupVaultName, IamRoleArn, Lifecycle } = await prepareDestination(v, work);

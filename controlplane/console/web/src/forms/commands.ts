@@ -62,6 +62,7 @@ export const valuesOf = (v: Values, parameters: readonly Parameter[]): object =>
 const runForm = (DocumentName: string, parameters: readonly Parameter[], region?: string, instance?: string): Form => ({
   action: w.command.run, text: w.command.asRoot(DocumentName), regional: region === undefined,
   fields: [...parameters.map(parameterField), ...(instance === undefined ? targetFields(region) : [])],
+  previewAfter: "value",
   ...(instance === undefined && { preview: (v: Values) => previewTargets(region ?? v.region, DocumentName, v) }),
   run: async (v) => {
     const targets = instance === undefined ? targetsOf(v) : { InstanceIds: [instance] };
@@ -83,6 +84,7 @@ export async function scheduleDocument(region: string, Name: string): Promise<Fo
       { kind: "text", name: "schedule", label: w.document.schedule, help: w.association.help, initial: "rate(1 day)" },
       { kind: "check", name: "only", label: w.association.only, help: w.association.onlyHelp },
     ],
+    previewAfter: "value",
     preview: (v) => previewTargets(region, Name, v),
     run: (v) => ssm(region, "CreateAssociation", {
       Name, Parameters: valuesOf(v, parameters), ...targetsOf(v), ScheduleExpression: v.text("schedule"), ApplyOnlyAtCronInterval: v.checked("only"),

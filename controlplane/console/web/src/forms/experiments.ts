@@ -79,6 +79,7 @@ export const createTemplate: Form = {
     { kind: "select", name: "alarm", label: w.alarm, initial: "none", choices: alarmChoices },
     { kind: "text", name: "role", label: w.role, help: w.roleHelp, initial: defaultRole.name },
   ],
+  previewAfter: "value",
   preview: async (v) => {
     if (!byTag(v)) return null;
     return onSubnets(v) ? previewTaggedSubnets(v) : previewRunningInstances(v);

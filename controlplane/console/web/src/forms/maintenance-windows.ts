@@ -61,6 +61,7 @@ const needs: Readonly<Record<string, Need>> = { patch: "patch", scan: "patch", s
 export const newWindow: Form = {
   action: w.create, text: w.task.permissions, regional: true,
   fields: [...windowFields({ Name: "", Schedule: "cron(0 22 ? * SUN *)", ScheduleTimezone: localZone, Duration: 4 }), ...taskFields],
+  previewAfter: "value",
   preview: (v) => previewTaggedInstances(v.region, v, needs[v.text("task")]),
   run: async (v, work) => {
     const request = { ...windowOf(v), Cutoff: 0, AllowUnassociatedTargets: false };
@@ -87,6 +88,7 @@ export const editWindow = (region: string, old: MaintenanceWindow): Form => ({
 /** The new task runs last, because tasks with the same priority could take two instances down together. */
 export const addTask = (region: string, id: string): Form => ({
   action: w.task.add, text: `${w.task.permissions} ${w.task.order}`, fields: taskFields,
+  previewAfter: "value",
   preview: (v) => previewTaggedInstances(region, v, needs[v.text("task")]),
   run: async (v, work) => registerTask(region, id, ((await listTasks(region, id)).at(-1)?.Priority ?? 0) + 1, v, work),
 });

@@ -1,5 +1,5 @@
 /** The dialog that draws and runs a form. */
-import type { ComponentChildren, VNode } from "preact";
+import { Fragment, type ComponentChildren, type VNode } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { messageOf, requests } from "../data/api.ts";
 import { cloud } from "../data/cloud.ts";
@@ -132,8 +132,13 @@ function FormDialog({ form, close }: { form: Form; close: () => void }): VNode {
             {words.form.restored}<button type="button" class="btn small push" onClick={startOver}>{words.form.startOver}</button>
           </p>
         )}
-        {fields.map((f) => <FormInput key={f.name} field={f} values={values} set={(v) => setEntered((was) => ({ ...was, [f.name]: v }))} />)}
-        {preview}
+        {fields.map((f) => (
+          <Fragment key={f.name}>
+            <FormInput field={f} values={values} set={(v) => setEntered((was) => ({ ...was, [f.name]: v }))} />
+            {f.name === form.previewAfter && preview}
+          </Fragment>
+        ))}
+        {!fields.some((f) => f.name === form.previewAfter) && preview}
         <div class="outcome">
           {busy && step !== null && <div class="field" role="status">{step.text}{step.share !== undefined && <Meter share={0} soon={step.share} />}</div>}
           <ErrorMessage of={error} />

@@ -119,6 +119,8 @@ export interface Form {
    * It is not asked while a required field is empty. The form cannot be submitted until it has succeeded.
    */
   readonly preview?: (v: Values) => Promise<ComponentChildren>;
+  /** The name of the field that the preview follows. At the end of a long form, a warning could be out of sight. */
+  readonly previewAfter?: string;
   /** The action stops or deletes something, or cannot be undone. */
   readonly danger?: boolean;
   /** The form asks for a region if the cloud has several. Otherwise `Values.region` is `region`, or the first region. */

@@ -387,7 +387,7 @@ export const pages: readonly Page[] = [
     title: "Event rules", addresses: ["/event-rules"], group: "Automation",
     keywords: "eventbridge events schedule pattern targets webhook",
     finds: [async () => (await import("../search/event-rules.ts")).eventRules], command: "ListRules",
-    manual: "how-to/queues",
+    manual: "how-to/audit",
     view: async () => (await import("../pages/event-rules.tsx")).EventRules,
   }),
   ...experiments,
