@@ -261,8 +261,8 @@ func TestConsoleByKeyboard(t *testing.T) {
 	b.Tab("Port")
 	b.Keys("8080\r")
 	b.Sees("on TCP port 8080")
-	b.Tab("Open port") // the search key does not work in a field
-	b.Keys("/web\r")
+	b.Tab("Open port")                   // the search key does not work in a field
+	b.Keys("/" + kb.Backspace + "web\r") // chromedp also types the slash
 	b.Sees("Termination protection")
 	terminate := func() {
 		b.Tab("Actions")
