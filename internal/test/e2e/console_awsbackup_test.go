@@ -69,7 +69,7 @@ func (o *owner) restoreIntoNewVPC(deletedGroup string) {
 	o.m.made("GroupId", "create-security-group", "--vpc-id", vpc, "--group-name", "rescue", "--description", "rescue")
 
 	o.open("Recovery points")
-	o.seesRow("web", "Restore")
+	o.seesRow("web", "Completed")
 	o.Inspect("recovery points")
 	o.fitsLaptop("recovery points")
 	o.ClickInRow("web", "Restore…")

@@ -19,7 +19,7 @@ func TestConsoleFileSystems(t *testing.T) {
 	o.Inspect("file-systems")
 
 	o.Do(chromedp.SendKeys(`input[type="search"]`, "team\r", chromedp.ByQuery))
-	o.Sees("File system")
+	o.Sees("file system")
 	o.Click("<b>team")
 	o.Click("Increase size…")
 	o.Submit("Size", "6G")

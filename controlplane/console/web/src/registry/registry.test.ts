@@ -29,8 +29,8 @@ test("a view gets every name of its addresses, decoded", () => {
   deepEqual(route("/instances/i-1").params, { id: "i-1", tab: "" });
   deepEqual(route("/instances/i-1/screen").params, { id: "i-1", tab: "screen" });
   deepEqual(route("/secrets/r?name=a%2Fb").params, { region: "r", name: "a/b" });
-  deepEqual(route("/classes/caf%C3%A9").params, { name: "café" });
-  deepEqual(route("/classes/100%").params, { name: "100%" });
+  deepEqual(route("/classes/caf%C3%A9").params, { name: "café", tab: "" });
+  deepEqual(route("/classes/100%").params, { name: "100%", tab: "" });
 });
 
 test("no page hides another page's address", () => {
