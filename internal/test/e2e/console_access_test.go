@@ -36,7 +36,7 @@ func (o *owner) enterPassword(user, password string) {
 // signedInAs waits until the console shows a user's name in its header.
 func (o *owner) signedInAs(user string) {
 	o.t.Helper()
-	o.until("the session of "+user, `(user) => document.querySelector(".bar a[href='/account'] bdi")?.textContent === user`, user)
+	o.until("the session of "+user, `(user) => document.querySelector(".bar .dropdown bdi")?.textContent === user`, user)
 }
 
 // authenticator computes the codes of RFC 6238, as an app on a phone does.

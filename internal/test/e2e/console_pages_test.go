@@ -222,7 +222,7 @@ func TestConsoleSearch(t *testing.T) {
 	student := m.NewAccount("amy").Browser()
 	student.SignIn()
 	student.Sees("root · amy")
-	student.lacks("Administration", "Classes")
+	student.lacks("Hosts", "Classes")
 	if found := append(kinds(student, "dem"), kinds(student, "drain")...); len(found) > 0 {
 		t.Errorf("another account finds %q", found)
 	}
@@ -239,7 +239,9 @@ func TestConsoleNavigation(t *testing.T) {
 	}
 
 	o.Do(emulation.SetDeviceMetricsOverride(1366, 625, 1, false), chromedp.Navigate(o.At("/launch")))
-	o.Do(entry("VPC"), entry("Costs"), entry("My account"), entry("Sessions"))
+	o.Do(entry("Network"), entry("More"))
+	o.Click("Password and MFA")
+	o.Do(entry("Sessions"))
 	o.Sees("Current session")
 
 	o.Keys("gs")
@@ -249,7 +251,7 @@ func TestConsoleNavigation(t *testing.T) {
 	o.Sees("Outbound rules")
 	o.Keys("/")
 	o.Tab("Launch")
-	o.Tab("Elastic Block Store")
+	o.Tab("Backups")
 	o.Keys("\r")
 	o.Tab("Volume snapshots")
 	o.Keys("\r")
@@ -258,8 +260,8 @@ func TestConsoleNavigation(t *testing.T) {
 
 	o.Do(emulation.SetDeviceMetricsOverride(390, 664, 1, true))
 	o.Click("Menu")
-	o.Do(entry("Quotas"))
-	o.Sees("Used is the highest count")
+	o.Do(entry("Network"), entry("Gateways"))
+	o.Sees("Internet gateways")
 	o.holds(`!document.querySelector("nav[aria-label=Main]").checkVisibility()`)
 	o.Click("Menu")
 	o.Inspect("phone menu")

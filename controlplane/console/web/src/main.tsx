@@ -36,7 +36,7 @@ function Console(): VNode | null {
     setEnded(false);
     const ready = s.operator && location.pathname === "/" ? afterOverview() : undefined;
     // The most used pages are prefetched after the first view, so that they open immediately.
-    void cloud.begin(s, ready).then(() => Promise.all([import("./pages/instance.tsx"), import("./pages/launch.tsx"), import("./pages/volume-list.tsx")])).catch(() => {});
+    void cloud.begin(s, ready).then(() => Promise.all([import("./pages/instances.tsx"), import("./pages/instance.tsx"), import("./pages/launch.tsx"), import("./pages/volume-list.tsx")])).catch(() => {});
   };
   useEffect(() => {
     onSessionEnd(() => (cloud.session?.visit === undefined ? setEnded(cloud.session !== null) : endVisit(cloud.session.visit)));

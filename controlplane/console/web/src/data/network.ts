@@ -1,9 +1,9 @@
 /** The parts of networks that the map draws. */
 import { ec2, type Node } from "./api.ts";
 import { ipv4BlocksOf, ipv6BlocksOf } from "./ipv6.ts";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 
-const w = words.network;
+const w = pageWords.network;
 
 /** A route target: an exit from a VPC, or a part of the VPC other than a subnet. */
 export interface Way { readonly id: string; readonly name: string; readonly kind: string }

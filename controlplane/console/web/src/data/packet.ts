@@ -3,10 +3,10 @@ import { ec2, filtered, sleep, type Node } from "./api.ts";
 import { type Instance } from "./cloud.ts";
 import { randomHex } from "./encoding.ts";
 import { groupToOpen } from "./groups.ts";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { permission } from "./security-groups.ts";
 
-const w = words.reach;
+const w = pageWords.reach;
 
 interface Hop { readonly what: string; readonly why: string }
 export interface Way {

@@ -1,6 +1,6 @@
 /** Helpers for EC2's network resources: listing, naming, and deleting what is still being released. */
 import { net } from "../words/network.ts";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { ec2, ec2Pages, filtered, ignoring, sleep, type Filters, type Node, type Params } from "./api.ts";
 
 /** The action, list member and ID member of each kind. */
@@ -42,7 +42,7 @@ export const isMainTable = (table: Node): boolean => table.list("associationSet"
 function resourceOf(region: string, kind: Kind, node: Node): Resource {
   const id = node.text(listings[kind][2]), name = node.text("groupName") || (node.tags()["Name"] ?? "");
   const isDefault = node.text("isDefault") === "true" || node.text("default") === "true";
-  return { region, kind, id, name, node, label: name || (isDefault ? words.network.usual : kind === "table" && isMainTable(node) ? net.table.main : id) };
+  return { region, kind, id, name, node, label: name || (isDefault ? pageWords.network.usual : kind === "table" && isMainTable(node) ? net.table.main : id) };
 }
 
 /** Lists the resources of a kind that match EC2 filters. */

@@ -1,5 +1,5 @@
 /** Reads a firewall rule as people type it. An empty or surplus field is an error, because ignoring it would widen the rule. */
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { ruleWords as w } from "../words/rule-editor.ts";
 import { parsePorts, toCIDR } from "./cidr.ts";
 
@@ -41,7 +41,7 @@ export function parseRule({ protocol, ports: typedPorts, peer: typedPeer }: Type
   }
 
   const isICMP = protocol === "icmp";
-  if (ports !== "") throw new Error(w.hasNoPorts(isICMP ? words.reach.protocols.icmp : words.rules.every, ports));
+  if (ports !== "") throw new Error(w.hasNoPorts(isICMP ? pageWords.reach.protocols.icmp : pageWords.rules.every, ports));
   if (!isICMP) return { protocol, ports: [], peer };
   return { protocol: peer.includes(":") ? "icmpv6" : "icmp", ports: [-1, -1], peer };
 }

@@ -7,7 +7,7 @@ import { startResize } from "../data/jobs.ts";
 import { hasCustomTypes, listSizes, memoryText, sizeFor, sizeLabel, suitable, type Size } from "../data/sizes.ts";
 import { Findings } from "../pages/plan.tsx";
 import type { Form, Values } from "../parts/form.ts";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { settingWords as w, sizeWords } from "../words/instance-settings.ts";
 import { showProgress } from "./snapshots.tsx";
 
@@ -44,7 +44,7 @@ export async function sizeForm(i: Instance): Promise<Form> {
       return <><RestartWarning i={i} size={current} isJob /><p>{w.size.becomes(i.type, size instanceof Error ? i.type : size.name)}</p></>;
     },
     fields: [
-      { kind: "select", name: "type", label: words.details.type, choices },
+      { kind: "select", name: "type", label: pageWords.details.type, choices },
       { kind: "number", name: "vcpus", label: sizeWords.vcpus, min: 1, initial: current?.vcpus ?? 2, when: byNumbers },
       { kind: "text", name: "memory", label: sizeWords.memory, help: sizeWords.memoryHelp, initial: memoryText(current?.memory ?? 1024), when: byNumbers },
     ],

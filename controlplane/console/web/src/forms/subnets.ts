@@ -8,7 +8,7 @@ import { ownerOf, refuseIfUsed } from "../data/vpc-delete.ts";
 import { choicesOf, type Form, type Values } from "../parts/form.ts";
 import { ipv6Words } from "../words/ipv6.ts";
 import { net } from "../words/network.ts";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { byLabel, choiceOf, choicesInVpc, nameField, vpcField, zonesOf } from "./network-fields.ts";
 
 const w = net.subnet;
@@ -45,7 +45,7 @@ export const createSubnetForm: Form = {
 
 async function findSubnet(region: string, id: string): Promise<Resource> {
   const [subnet] = await describe(region, "subnet", { "subnet-id": id });
-  if (subnet === undefined) throw new Error(words.rules.missing(id));
+  if (subnet === undefined) throw new Error(pageWords.rules.missing(id));
   return subnet;
 }
 

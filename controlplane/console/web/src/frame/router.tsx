@@ -3,7 +3,6 @@ import type { VNode } from "preact";
 import { useLayoutEffect } from "preact/hooks";
 import type { Session } from "../data/types.gen.ts";
 import { Home } from "../pages/home.tsx";
-import { Instances } from "../pages/instances.tsx";
 import { Head, PageTitle, setTitle } from "../parts/head.tsx";
 import { Later } from "../parts/later.tsx";
 import { useRoute } from "../parts/route.ts";
@@ -13,13 +12,7 @@ import { routeOf, type Route } from "../registry/routing.ts";
 import { words } from "../words.ts";
 import { Frame } from "./frame.tsx";
 
-const firstViews = { Home, Instances };
-
-function View({ page, params }: Route): VNode {
-  if (typeof page.view === "function") return <Later load={page.view} with={params} />;
-  const First = firstViews[page.view];
-  return <First />;
-}
+const View = ({ page, params }: Route): VNode => (page.view === "Home" ? <Home /> : <Later load={page.view} with={params} />);
 
 /** The current page inside the frame. */
 export function Router({ session }: { session: Session }): VNode {

@@ -13,10 +13,11 @@ import { Meter, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { setQuery, useRoute } from "../parts/route.ts";
 import { DraftInput } from "../parts/draft.tsx";
 import { useSorted } from "../parts/sorted.tsx";
-import { count, dateTime, moment, since, words } from "../words.ts";
+import { count, dateTime, moment, since } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { Security } from "./credentials.tsx";
 
-const w = words.account;
+const w = pageWords.account;
 
 export const OwnSecurity = (): VNode => <><Head /><Security user={cloud.session?.user ?? ""} /></>;
 

@@ -7,9 +7,9 @@ import { Id, instance } from "../parts/cells.tsx";
 import type { Form } from "../parts/form.ts";
 import { List, formAction, type Action, type Row } from "../parts/list.tsx";
 import { net } from "../words/network.ts";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 
-const w = words.addresses;
+const w = pageWords.addresses;
 
 const allocateForm: Form = { action: w.get, text: net.address.help, regional: true, run: (v) => ec2(v.region, "AllocateAddress", { Domain: "vpc" }) };
 

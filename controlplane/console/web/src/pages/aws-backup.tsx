@@ -11,7 +11,8 @@ import { scheduleText } from "../forms/schedule-fields.ts";
 import { Called, Link, When } from "../parts/cells.tsx";
 import { Head } from "../parts/head.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
-import { dateTime, moment, words } from "../words.ts";
+import { dateTime, moment } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { awsBackupWords as w } from "../words/aws-backup.ts";
 import { Explained } from "./command.tsx";
 
@@ -40,7 +41,7 @@ async function planRow(region: string, plan: Plan): Promise<Row> {
   };
 
   return {
-    id: plan.BackupPlanId, actions: [{ name: words.lists.delete, sure: w.plan.goes(plan.BackupPlanName), run: remove }],
+    id: plan.BackupPlanId, actions: [{ name: pageWords.lists.delete, sure: w.plan.goes(plan.BackupPlanName), run: remove }],
     cells: [
       <Called name={plan.BackupPlanName} id="" />, paths.length === 0 ? w.plan.nothing : lines(selections.map(selectionText)),
       lines(BackupPlan.Rules.map(ruleText)), <When at={dateOf(plan.LastExecutionDate)} />,
@@ -57,7 +58,7 @@ async function planRows(region: string): Promise<Row[]> {
 const vaultRows = async (region: string): Promise<Row[]> => (await listVaults(region)).map(({ BackupVaultName: name, ...v }) => ({
   id: `${region}/${name}`,
   cells: [<Link to={`/recovery-points?find=${name}`} name={name} />, v.NumberOfRecoveryPoints, v.Locked && w.vault.locked],
-  actions: [{ name: words.lists.delete, sure: w.vault.goes(name), run: () => backup(region, "DELETE", vaultPath(name)) }],
+  actions: [{ name: pageWords.lists.delete, sure: w.vault.goes(name), run: () => backup(region, "DELETE", vaultPath(name)) }],
 }));
 
 export const BackupPlans = (): VNode => (
@@ -87,7 +88,7 @@ const pointRows = async (region: string): Promise<Row[]> => (await listPoints(re
     ],
     actions: [
       ...p.Status === "COMPLETED" ? [formAction(w.restore.action, () => restoreForm(region, p))] : [],
-      { name: words.lists.delete, sure: w.point.goes(nameOf(p), moment(created)), run: () => backup(region, "DELETE", pointPath(p)) },
+      { name: pageWords.lists.delete, sure: w.point.goes(nameOf(p), moment(created)), run: () => backup(region, "DELETE", pointPath(p)) },
     ],
   };
 });

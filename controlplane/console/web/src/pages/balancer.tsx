@@ -17,7 +17,7 @@ import { Status } from "../parts/status.tsx";
 import { net } from "../words/network.ts";
 import { link } from "../words/privatelink.ts";
 import { balancing as w } from "../words/scaling.ts";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 
 async function targetRows(region: string, group: Node): Promise<Row[]> {
   const arn = group.text("TargetGroupArn");
@@ -38,7 +38,7 @@ async function targetRows(region: string, group: Node): Promise<Row[]> {
 /** The targets of one load balancer, or of all. */
 export const Targets = ({ of }: { of?: Balancer }): VNode => (
   <List
-    polled global={of !== undefined} title={words.scaling.targets} none={words.scaling.noTargets}
+    polled global={of !== undefined} title={pageWords.scaling.targets} none={pageWords.scaling.noTargets}
     columns={[["Target"], ["Health"], ["Target group", "p2"], ["Address", "p2"], ["Port", "num p2"]]}
     load={async (each) => {
       const region = of?.region ?? each;
@@ -132,7 +132,7 @@ export function BalancerPage({ region, name }: { region: string; name: string })
         )}
       </Head>
       <ErrorMessage of={failure} />
-      {b === null ? <p>{words.rules.missing(name)}</p> : b && <Sections key={b.arn} b={b} />}
+      {b === null ? <p>{pageWords.rules.missing(name)}</p> : b && <Sections key={b.arn} b={b} />}
     </>
   );
 }

@@ -8,10 +8,10 @@ import { List, formAction, type Row } from "../parts/list.tsx";
 import { Status } from "../parts/status.tsx";
 import { net } from "../words/network.ts";
 import { balancing } from "../words/scaling.ts";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { Targets } from "./balancer.tsx";
 
-const w = words.scaling;
+const w = pageWords.scaling;
 
 const balancerRow = (b: Balancer): Row => ({
   id: b.arn,

@@ -9,7 +9,8 @@ import { Called, Id, Link, Size, When } from "../parts/cells.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { Pager } from "../parts/pager.tsx";
 import { go } from "../parts/route.ts";
-import { since, words } from "../words.ts";
+import { since } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { bucketWords as w, visible } from "../words/buckets.ts";
 import { bytes } from "../words/sizes.ts";
 
@@ -29,7 +30,7 @@ function objectRow(at: Place, node: Node): Row {
   const reads = [{ name: w.download, singleRow: true, run: () => download(o) }, formAction(w.share, () => shareObject(o))];
   const summary = [state, size, since(modified)].filter((text) => text !== "").join(", "); // a phone has only the first column
   return {
-    id: `${key} ${version}`, actions: [...(marker ? [] : reads), { name: words.lists.delete, sure, run: () => deleteObject(o) }],
+    id: `${key} ${version}`, actions: [...(marker ? [] : reads), { name: pageWords.lists.delete, sure, run: () => deleteObject(o) }],
     cells: [<Called name={nameIn(at, key)} id={summary} />, !marker && <Size of={Number(node.text("Size"))} />, <When at={modified} />, state, <Id of={version} />],
   };
 }
@@ -38,7 +39,7 @@ function folderRow(at: Place, prefix: string): Row {
   const folder = { bucket: at.bucket, prefix, versions: at.tab === "versions" };
   return {
     id: prefix, cells: [<Link to={addressOf({ ...at, prefix })} name={nameIn(at, prefix)} />, "", "", "", ""],
-    actions: [formAction(w.size, () => calculateSize(folder)), formAction(words.lists.delete, () => deleteFolder(folder))],
+    actions: [formAction(w.size, () => calculateSize(folder)), formAction(pageWords.lists.delete, () => deleteFolder(folder))],
   };
 }
 

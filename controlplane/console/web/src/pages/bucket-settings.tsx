@@ -11,7 +11,7 @@ import { FormButton } from "../parts/form-button.tsx";
 import type { Form } from "../parts/form.ts";
 import { List, type Row } from "../parts/list.tsx";
 import { Part, ErrorMessage } from "../parts/parts.tsx";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { bucketWords as w } from "../words/buckets.ts";
 import { tagWords } from "../words/tags.ts";
 
@@ -32,14 +32,14 @@ function ruleRow(bucket: string, rule: Node): Row {
   const toggle = status === "Enabled"
     ? { name: w.disable, run: () => setRuleStatus(bucket, id, "Disabled") }
     : { name: w.enable, sure: w.ruleStarts(id), run: () => setRuleStatus(bucket, id, "Enabled") };
-  const remove = { name: words.lists.delete, sure: w.ruleGoes(id), run: () => deleteRule(bucket, id) };
+  const remove = { name: pageWords.lists.delete, sure: w.ruleGoes(id), run: () => deleteRule(bucket, id) };
   return { id, cells: [<Called name={id} id="" />, status, describeRule(rule).join(", ")], actions: [toggle, remove] };
 }
 
 const tagRows = async (bucket: string): Promise<Row[]> => (await tagsOf(bucket)).map(({ Key, Value }) => (
   {
     id: Key, cells: [<Called name={Key} id="" />, Value],
-    actions: [{ name: words.lists.delete, sure: w.tagGoes(Key), run: () => changeTag(bucket, Key, null) }],
+    actions: [{ name: pageWords.lists.delete, sure: w.tagGoes(Key), run: () => changeTag(bucket, Key, null) }],
   }
 ));
 

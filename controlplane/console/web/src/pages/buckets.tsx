@@ -13,7 +13,7 @@ import { Head } from "../parts/head.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { Meter, Part, ErrorMessage } from "../parts/parts.tsx";
 import { useRoute } from "../parts/route.ts";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { bucketWords as w } from "../words/buckets.ts";
 import { BucketObjects, addressOf } from "./bucket-objects.tsx";
 import { BucketSettings } from "./bucket-settings.tsx";
@@ -24,7 +24,7 @@ async function bucketRow(b: Node): Promise<Row> {
   const remove = (): Promise<Node> => s3("DELETE", bucket);
   return {
     id: bucket, cells: [<Link to={`/buckets/${bucket}`} name={bucket} />, size, b.text("BucketRegion"), <When at={b.time("CreationDate")} />],
-    actions: [formAction(w.empty, () => emptyBucket(bucket)), { name: words.lists.delete, sure: w.bucketGoes(bucket), run: remove }],
+    actions: [formAction(w.empty, () => emptyBucket(bucket)), { name: pageWords.lists.delete, sure: w.bucketGoes(bucket), run: remove }],
   };
 }
 

@@ -10,7 +10,7 @@ import { Called, Link } from "../parts/cells.tsx";
 import { Head } from "../parts/head.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { Share } from "../parts/share.tsx";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { budgetWords as w } from "../words/costs.ts";
 
 const amountColumns = [[w.amount, "num p2"], [w.spent, "num p3"], [w.forecast, "num p3"], [w.used]] as const;
@@ -31,7 +31,7 @@ function ownRow([b, alerts]: [Budget, Alert[]]): Row {
       ...(b.PlannedBudgetLimits === undefined ? [formAction(w.edit, () => changeAmount(b))] : []),
       formAction(w.addAlert, () => addAlert(b)),
       ...(alerts.length > 0 ? [formAction(w.removeAlert, () => removeAlert(b, alerts))] : []),
-      { name: words.lists.delete, sure: w.goes(BudgetName), run: () => changeBudget("DeleteBudget", { BudgetName }) },
+      { name: pageWords.lists.delete, sure: w.goes(BudgetName), run: () => changeBudget("DeleteBudget", { BudgetName }) },
     ],
   };
 }

@@ -5,13 +5,14 @@ import { requestCertificateForm, validationForm } from "../forms/certificates.ts
 import { Called } from "../parts/cells.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { Condition } from "../parts/mark.tsx";
-import { dateOnly, words } from "../words.ts";
+import { dateOnly } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { certificates as w } from "../words/certificates.ts";
 
 async function certificateRow(region: string, c: Summary): Promise<Row> {
   const problem = await problemOf(region, c), requested = c.Type !== "IMPORTED";
   const shape = c.Status === "ISSUED" ? "running" : c.Status === "PENDING_VALIDATION" ? "pending" : "failed";
-  const remove = { name: words.lists.delete, sure: w.goes(c.DomainName), run: () => acm(region, "DeleteCertificate", { CertificateArn: c.CertificateArn }) };
+  const remove = { name: pageWords.lists.delete, sure: w.goes(c.DomainName), run: () => acm(region, "DeleteCertificate", { CertificateArn: c.CertificateArn }) };
   return {
     id: c.CertificateArn,
     cells: [

@@ -17,7 +17,7 @@ import { resourceRows } from "../parts/resource-rows.ts";
 import { Status } from "../parts/status.tsx";
 import { vpn as w } from "../words/client-vpn.ts";
 import { net } from "../words/network.ts";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 
 function State({ of }: { of: Node }): VNode {
   const message = of.text("status", "message");
@@ -82,7 +82,7 @@ const connectionRows = async (e: Resource): Promise<Row[]> => (await partsOf(e, 
 export function ClientVpn({ id }: { id: string }): VNode {
   const [e, failure] = useResource(async () => (await cloud.inAllRegions((r) => describe(r, "clientVpn", { "endpoint-id": id })))[0]);
   const [, error, run] = useWork();
-  if (e === null) return <p>{words.rules.missing(id)}</p>;
+  if (e === null) return <p>{pageWords.rules.missing(id)}</p>;
   if (e === undefined) return <ErrorMessage of={failure} />;
   const download = async (): Promise<void> => save(`${id}.ovpn`, (await call(e, "ExportClientVpnClientConfiguration")).text("clientConfiguration"));
   return (

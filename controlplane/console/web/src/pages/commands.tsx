@@ -7,7 +7,7 @@ import { editDocument, newDocument, runDocument, runShell, scheduleDocument } fr
 import { Called, Link, When, instance } from "../parts/cells.tsx";
 import { Head } from "../parts/head.tsx";
 import { List, formAction, type Action, type Row } from "../parts/list.tsx";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { commandWords as w } from "../words/commands.ts";
 import { Explained, Outcome } from "./command.tsx";
 
@@ -44,13 +44,13 @@ const associationRows = async (region: string): Promise<Row[]> => (await listed<
   ],
   actions: [
     { name: w.association.now, sure: w.command.asRoot(a.Name), run: () => ssm(region, "StartAssociationsOnce", { AssociationIds: [a.AssociationId] }) },
-    { name: words.lists.delete, sure: w.association.goes(a.Name), run: () => ssm(region, "DeleteAssociation", { AssociationId: a.AssociationId }) },
+    { name: pageWords.lists.delete, sure: w.association.goes(a.Name), run: () => ssm(region, "DeleteAssociation", { AssociationId: a.AssociationId }) },
   ],
 }));
 
 export const documentChanges = (region: string, d: Document): Action[] => (d.Owner === "Amazon" ? [] : [
   formAction(w.document.edit, () => editDocument(region, d)),
-  { name: words.lists.delete, sure: w.document.goes(d.Name), run: () => ssm(region, "DeleteDocument", { Name: d.Name }) },
+  { name: pageWords.lists.delete, sure: w.document.goes(d.Name), run: () => ssm(region, "DeleteDocument", { Name: d.Name }) },
 ]);
 
 const documentRows = async (region: string): Promise<Row[]> => (await listed<Document>(region, "ListDocuments", "DocumentIdentifiers")).map((d) => {

@@ -14,7 +14,7 @@ import { Head } from "../parts/head.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { explained } from "../parts/mark.tsx";
 import { ErrorMessage } from "../parts/parts.tsx";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { configWords as w, ruleTitles } from "../words/config.ts";
 
 type Shape = "running" | "failed" | "pending" | "stopped";
@@ -65,7 +65,7 @@ const ruleRows = async (region: string): Promise<Row[]> => (await ruleStatuses(r
   const name = r.ConfigRuleName, to = rulePage(region, name);
   return {
     id: `${region} ${name}`, cells: [<Link to={to} name={name} />, complianceOf(r), titleOf(r), r.remediation ? modeOf(r.remediation) : w.off],
-    actions: [{ name: words.lists.delete, sure: w.rule.goes(name), run: () => deleteRule(region, name) }],
+    actions: [{ name: pageWords.lists.delete, sure: w.rule.goes(name), run: () => deleteRule(region, name) }],
   };
 });
 

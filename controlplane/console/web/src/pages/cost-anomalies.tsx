@@ -9,7 +9,8 @@ import { useResource } from "../parts/answer.ts";
 import { Head } from "../parts/head.tsx";
 import { List, type Row } from "../parts/list.tsx";
 import { explained } from "../parts/mark.tsx";
-import { dateOnly, words } from "../words.ts";
+import { dateOnly } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { anomalyWords as w, budgetWords, costWords } from "../words/costs.ts";
 
 /** Costs have days in UTC, which must not move with the browser's time zone. */
@@ -17,7 +18,7 @@ const dayOf = (time: string): string => dateOnly(new Date(`${time.slice(0, 10)}T
 
 const monitorRow = ({ MonitorArn: id, MonitorName: name, LastEvaluatedDate: last }: Monitor): Row => ({
   id, cells: [name, last ? explained("running", w.watching, w.checked(dayOf(last))) : explained("pending", w.waiting, w.waitingWhy)],
-  actions: [{ name: words.lists.delete, sure: w.monitorGoes(name), run: () => deleteMonitor(id) }],
+  actions: [{ name: pageWords.lists.delete, sure: w.monitorGoes(name), run: () => deleteMonitor(id) }],
 });
 
 async function subscriptionRows(): Promise<Row[]> {
@@ -28,7 +29,7 @@ async function subscriptionRows(): Promise<Row[]> {
     const run = (): Promise<void> => costExplorer("DeleteAnomalySubscription", { SubscriptionArn });
     return {
       id: SubscriptionArn, cells: [SubscriptionName, recipients, names.join(", ") || w.noMonitor],
-      actions: [{ name: words.lists.delete, sure: w.subscriptionGoes(recipients), run }],
+      actions: [{ name: pageWords.lists.delete, sure: w.subscriptionGoes(recipients), run }],
     };
   });
 }

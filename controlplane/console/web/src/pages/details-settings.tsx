@@ -9,7 +9,7 @@ import { hardwareForm } from "../forms/cds.ts";
 import { roleForm, sizeForm, userDataForm } from "../forms/instance-settings.tsx";
 import { openForm, type Form } from "../parts/form.ts";
 import { ErrorMessage, useWork } from "../parts/parts.tsx";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { hardwareWords } from "../words/cds.ts";
 import { settingWords as w } from "../words/instance-settings.ts";
 
@@ -26,7 +26,7 @@ export function SizeSetting({ i }: { i: Instance }): VNode {
   const size = sizes?.find((s) => s.name === i.type);
   return (
     <>
-      <dt>{words.details.type}</dt>
+      <dt>{pageWords.details.type}</dt>
       <dd class="setting">
         {i.type}{size !== undefined && <span class="quiet">{sizeText(size)}</span>}
         <Change i={i} label={w.size.open} form={() => sizeForm(i)} />

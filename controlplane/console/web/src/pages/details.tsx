@@ -10,13 +10,14 @@ import { Link } from "../parts/cells.tsx";
 import { confirm } from "../parts/form.ts";
 import { Panel } from "../parts/layout.tsx";
 import { Copy, ErrorMessage, useSubmit, useWork } from "../parts/parts.tsx";
-import { dateTime, moment, words } from "../words.ts";
+import { dateTime, moment } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { instancePageWords } from "../words/instance-page.ts";
 import { AutoStopSetting } from "./auto-stop.tsx";
 import { HardwareSetting, RoleSetting, SizeSetting, UserDataSetting } from "./details-settings.tsx";
 import { DeviceSetting } from "./devices.tsx";
 
-const w = words.details;
+const w = pageWords.details;
 const f = instancePageWords.facts;
 
 interface Props {
@@ -88,7 +89,7 @@ export function Details({ i, image }: { i: Instance; image: Node | null | undefi
   const stack = i.tags["aws:cloudformation:stack-id"];
   const group = i.tags["aws:autoscaling:groupName"];
   return (
-    <Panel title={words.instance.facts}>
+    <Panel title={pageWords.instance.facts}>
       <dl class="facts details">
         <Setting i={i} label={w.name} read={(x) => x.name} write={setTag(i, "Name")} />
         <SizeSetting i={i} />

@@ -9,13 +9,13 @@ import { Head } from "../parts/head.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { Condition } from "../parts/mark.tsx";
 import { ErrorMessage } from "../parts/parts.tsx";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { dnsWords as w } from "../words/dns.ts";
 
 const zoneRow = (z: Zone): Row => ({
   id: z.id,
   cells: [<Link to={`/network/${z.id}`} name={z.name} />, z.private ? w.zone.private : w.zone.public, z.node.text("ResourceRecordSetCount"), z.node.text("Config", "Comment"), <Id of={z.id} />],
-  actions: [{ name: words.lists.delete, sure: w.zone.goes(z.name), run: () => remove(`hostedzone/${z.id}`) }],
+  actions: [{ name: pageWords.lists.delete, sure: w.zone.goes(z.name), run: () => remove(`hostedzone/${z.id}`) }],
 });
 
 async function statusOf(check: Node): Promise<VNode> {
@@ -33,7 +33,7 @@ async function checkRow(check: Node): Promise<Row> {
     cells: [<Called name={targetOf(check)} id="" />, await statusOf(check), <Id of={id} />],
     actions: [
       { name: disabled ? w.check.enable : w.check.disable, run: () => post(`healthcheck/${id}`, "UpdateHealthCheck", { Disabled: !disabled }) },
-      { name: words.lists.delete, sure: w.check.goes(targetOf(check)), run: () => remove(`healthcheck/${id}`) },
+      { name: pageWords.lists.delete, sure: w.check.goes(targetOf(check)), run: () => remove(`healthcheck/${id}`) },
     ],
   };
 }
@@ -58,7 +58,7 @@ function recordRow(zone: Zone, record: Node): Row {
     cells: [<Called name={name} id="" />, type, <>{values.map((value) => <div class="id reason">{value}</div>)}</>, record.text("TTL"), policy],
     actions: [
       formAction(w.record.edit, () => editRecord(zone, record)),
-      ...(required ? [] : [{ name: words.lists.delete, sure: w.record.goes(type, name), run: () => replaceRecord(zone, record) }]),
+      ...(required ? [] : [{ name: pageWords.lists.delete, sure: w.record.goes(type, name), run: () => replaceRecord(zone, record) }]),
     ],
   };
 }

@@ -5,7 +5,7 @@ import { deleteRule, listRules, listTargets, listWarnings, setEnabled, type Rule
 import { Called } from "../parts/cells.tsx";
 import { List, type Row } from "../parts/list.tsx";
 import { explained } from "../parts/mark.tsx";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { eventRules as w } from "../words/event-rules.ts";
 
 const lines = (texts: readonly string[]): VNode => <>{texts.map((text) => <p class="id reason">{text}</p>)}</>;
@@ -35,7 +35,7 @@ async function rowOf(region: string, rule: Rule, warning: string | undefined): P
     ],
     actions: [
       { name: enabled ? w.disable : w.enable, run: () => setEnabled(region, rule.Name, !enabled) },
-      { name: words.lists.delete, sure: w.goes(rule.Name), run: () => deleteRule(region, rule.Name) },
+      { name: pageWords.lists.delete, sure: w.goes(rule.Name), run: () => deleteRule(region, rule.Name) },
     ],
   };
 }

@@ -14,7 +14,8 @@ import { List, formAction, type Row } from "../parts/list.tsx";
 import { Condition } from "../parts/mark.tsx";
 import { Part, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { go } from "../parts/route.ts";
-import { natural, words } from "../words.ts";
+import { natural } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { experimentWords as w } from "../words/experiments.ts";
 
 const shapes: Readonly<Record<string, Shape>> = { completed: "running", failed: "failed", stopped: "stopped", cancelled: "stopped", skipped: "stopped" };
@@ -31,7 +32,7 @@ async function templateRows(region: string): Promise<Row[]> {
       { name: w.preview, singleRow: true, run: async () => go(await startExperiment(region, t.id, true)) },
       formAction(w.start, () => startForm(region, t.id)),
       formAction(w.edit, () => editTemplate(region, t.id)),
-      { name: words.lists.delete, sure: w.goes(nameOf(t)), run: () => fis(region, "DELETE", `experimentTemplates/${t.id}`) },
+      { name: pageWords.lists.delete, sure: w.goes(nameOf(t)), run: () => fis(region, "DELETE", `experimentTemplates/${t.id}`) },
     ],
   }));
 }

@@ -12,7 +12,7 @@ import { FormButton } from "../parts/form-button.tsx";
 import { Head } from "../parts/head.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { Command, ErrorMessage } from "../parts/parts.tsx";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { fileWords as w } from "../words/file-systems.ts";
 import { bytes } from "../words/sizes.ts";
 import { tagWords } from "../words/tags.ts";
@@ -22,7 +22,7 @@ function fileSystemRow(f: FileSystem): Row {
   const run = (): Promise<unknown> => efs(regionOf(f), "DELETE", `file-systems/${id}`);
   return {
     id, cells: [<Link to={pageOf(f)} name={name} />, <Id of={id} />, <Size of={f.SizeInBytes.Value} />, sizeOf(f), f.LifeCycleState, String(f.NumberOfMountTargets)],
-    actions: [formAction(w.grow, () => growFileSystem(f)), { name: words.lists.delete, sure: w.goes(name), run }],
+    actions: [formAction(w.grow, () => growFileSystem(f)), { name: pageWords.lists.delete, sure: w.goes(name), run }],
   };
 }
 
@@ -36,7 +36,7 @@ function targetRow(region: string, t: MountTarget): Row {
   const run = (): Promise<unknown> => deleteMountTarget(region, t);
   return {
     id, cells: [t.IpAddress, t.AvailabilityZoneName, <Id of={t.SubnetId} />, t.LifeCycleState],
-    actions: [formAction(w.editGroups, () => editGroups(region, t)), { name: words.lists.delete, sure: w.targetGoes(t.IpAddress), run }],
+    actions: [formAction(w.editGroups, () => editGroups(region, t)), { name: pageWords.lists.delete, sure: w.targetGoes(t.IpAddress), run }],
   };
 }
 

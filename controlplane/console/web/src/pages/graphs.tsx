@@ -6,10 +6,10 @@ import { MeasurementEnded } from "../parts/chart.tsx";
 import { openForm } from "../parts/form.ts";
 import { usePeriod, useUsage } from "../parts/graph.tsx";
 import { Part, ErrorMessage } from "../parts/parts.tsx";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { instancePageWords } from "../words/instance-page.ts";
 
-const w = words.graphs;
+const w = pageWords.graphs;
 
 export function Graphs({ i }: { i: Instance }): VNode {
   const [period, choice] = usePeriod();

@@ -6,7 +6,8 @@ import { useEverywhere } from "../data/everywhere.ts";
 import { When } from "../parts/cells.tsx";
 import { Panel } from "../parts/layout.tsx";
 import { Mark } from "../parts/mark.tsx";
-import { plural, words } from "../words.ts";
+import { plural } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { eventSentence } from "../words/events.ts";
 import { homeWords as w } from "../words/home.ts";
 
@@ -48,7 +49,7 @@ export function Latest(): VNode | null {
   const all = useEverywhere((r) => [latestIn(r)]);
   if (all.length === 0) return null;
   return (
-    <Panel title={w.latest} more={<a class="push" href="/account">{words.account.log}</a>}>
+    <Panel title={w.latest} more={<a class="push" href="/account">{pageWords.account.log}</a>}>
       <ul class="events">{all.toSorted((a, b) => b.EventTime - a.EventTime).slice(0, most).map((e) => <EventLine key={e.EventId} e={e} />)}</ul>
     </Panel>
   );

@@ -11,7 +11,7 @@ import { Loading, Panel, Tile } from "../parts/layout.tsx";
 import { Mark, Named } from "../parts/mark.tsx";
 import { count, plural, states, words } from "../words.ts";
 import { homeWords as w } from "../words/home.ts";
-import { Empty } from "./instances.tsx";
+import { Empty } from "./instances-empty.tsx";
 
 /** Up to this many instances of a kind are shown by name. More are shown as squares. */
 const written = 8;

@@ -8,10 +8,10 @@ import type { InstanceExplanation, OnHost } from "../data/types.gen.ts";
 import { Mark } from "../parts/mark.tsx";
 import { Command, ErrorMessage } from "../parts/parts.tsx";
 import { setQuery, useRoute } from "../parts/route.ts";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { Log } from "./log.tsx";
 
-const w = words.hood;
+const w = pageWords.hood;
 
 /** A text with one name marked wherever it occurs. */
 function Thread({ text, name }: { text: string; name: string }): VNode {

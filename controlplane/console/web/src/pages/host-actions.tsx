@@ -12,11 +12,12 @@ import { Condition, Mark } from "../parts/mark.tsx";
 import type { MenuItem } from "../parts/menu.tsx";
 import { Command, Dialog, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { since, words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { failoverWords, hostFormWords, hostPageWords } from "../words/host-pages.ts";
 import { coreWords, hostWords } from "../words/hosts.ts";
 import { askToDrain } from "./maintenance.tsx";
 
-const w = words.hosts;
+const w = pageWords.hosts;
 
 export function hostState(h: Host): VNode {
   const { states } = hostPageWords;

@@ -13,6 +13,7 @@ import { ErrorMessage } from "../parts/parts.tsx";
 import { Share } from "../parts/share.tsx";
 import { useSorted, type SortColumn } from "../parts/sorted.tsx";
 import { natural, words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { hostPageWords as w } from "../words/host-pages.ts";
 import { hostWords } from "../words/hosts.ts";
 import { bytes } from "../words/sizes.ts";
@@ -80,7 +81,7 @@ export function Hosts(): VNode {
       </Head>
       {c.operatorFailure !== null && <div><b>{hostWords.unlisted}</b><ErrorMessage of={c.operatorFailure} /></div>}
       {!c.hostsKnown && c.operatorFailure === null && <Loading />}
-      {c.hostsKnown && hosts.length === 0 && <Nothing icon={Server} text={words.hosts.none} />}
+      {c.hostsKnown && hosts.length === 0 && <Nothing icon={Server} text={pageWords.hosts.none} />}
       {hosts.length > 0 && (
         <table class="table hosts">
           <thead><tr>{headings}<td /></tr></thead>

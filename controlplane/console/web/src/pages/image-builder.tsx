@@ -14,7 +14,8 @@ import { FormButton } from "../parts/form-button.tsx";
 import { Head } from "../parts/head.tsx";
 import { List, type Row } from "../parts/list.tsx";
 import { ErrorMessage, Part } from "../parts/parts.tsx";
-import { dateTime, moment, words } from "../words.ts";
+import { dateTime, moment } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { builderWords as w } from "../words/image-builder.ts";
 import { Explained } from "./command.tsx";
 
@@ -39,7 +40,7 @@ const pipelineRows = async (region: string): Promise<Row[]> => (await listAll<Pi
     p.status === "ENABLED"
       ? { name: w.pipeline.disable, run: () => updatePipeline(p, { status: "DISABLED" }) }
       : { name: w.pipeline.enable, run: () => updatePipeline(p, { status: "ENABLED" }) },
-    { name: words.lists.delete, sure: w.pipeline.goes(p.name), run: () => deletePipeline(p) },
+    { name: pageWords.lists.delete, sure: w.pipeline.goes(p.name), run: () => deletePipeline(p) },
   ],
 }));
 
@@ -54,7 +55,7 @@ const buildRows = (all: readonly Build[]): Row[] => all.toSorted((a, b) => b.dat
   actions: [
     isRunning(b)
       ? { name: w.build.cancel, sure: w.build.cancels, run: () => cancel(b) }
-      : { name: words.lists.delete, sure: w.build.goes(pathOf(b.arn)), run: () => remove("Image", b.arn) },
+      : { name: pageWords.lists.delete, sure: w.build.goes(pathOf(b.arn)), run: () => remove("Image", b.arn) },
   ],
 }));
 

@@ -17,7 +17,7 @@ import { explained } from "../parts/mark.tsx";
 import { Pager } from "../parts/pager.tsx";
 import { ErrorMessage } from "../parts/parts.tsx";
 import { useRoute } from "../parts/route.ts";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { inspectorWords as w } from "../words/inspector.ts";
 
 /** The server computes the findings for each request, so these pages poll less often than others. */
@@ -140,7 +140,7 @@ const feedRows = async (): Promise<Row[]> => (await listFeeds()).map((f) => ({
   cells: [f.release, feedState(f), f.count, <When at={f.newest ? new Date(f.newest) : null} />, <p class="reason">{f.url ?? w.feed.imported}</p>],
   actions: [
     ...f.url && !f.loading ? [{ name: w.feed.download, run: () => json(feedPath(f.release), "PUT", { url: f.url }) }] : [],
-    { name: words.lists.delete, sure: w.feed.goes(f.release), run: () => json(feedPath(f.release), "DELETE") },
+    { name: pageWords.lists.delete, sure: w.feed.goes(f.release), run: () => json(feedPath(f.release), "DELETE") },
   ],
 }));
 

@@ -11,6 +11,7 @@ import { Loading, Panel } from "../parts/layout.tsx";
 import { List } from "../parts/list.tsx";
 import { ErrorMessage } from "../parts/parts.tsx";
 import { since, words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { instancePageWords as w } from "../words/instance-page.ts";
 import { EventLine, isPageView } from "./home-events.tsx";
 import { jobRow, ownColumns } from "./jobs.tsx";
@@ -24,7 +25,7 @@ function LastStart({ i }: { i: Instance }): VNode {
   const steps = start?.steps ?? [];
   const began = Date.parse(steps[0]?.At ?? start?.at ?? "");
   return (
-    <Panel title={words.instance.start} more={start !== undefined && <span class="push faint">{words.ago(since(new Date(began)))}</span>}>
+    <Panel title={pageWords.instance.start} more={start !== undefined && <span class="push faint">{words.ago(since(new Date(began)))}</span>}>
       <ol class="steps">
         {steps.map((s) => (
           <li>
@@ -45,7 +46,7 @@ async function eventsOf(i: Instance): Promise<Event[]> {
 function Events({ i }: { i: Instance }): VNode {
   const [events, failure] = useLoaded(() => eventsOf(i), [i], { keep: true, pause: () => 15_000 });
   return (
-    <Panel title={w.events} more={<a class="push" href={`/account?find=${i.id}`}>{words.account.log}</a>}>
+    <Panel title={w.events} more={<a class="push" href={`/account?find=${i.id}`}>{pageWords.account.log}</a>}>
       <ErrorMessage of={failure} />
       {events === undefined && failure === null && <Loading />}
       {events?.length === 0 && <p class="quiet">{w.noEvents}</p>}

@@ -5,7 +5,7 @@ import type { Instance } from "../data/cloud.ts";
 import { fromBase64 } from "../data/encoding.ts";
 import { useLoaded } from "../data/hooks.ts";
 import { ErrorMessage } from "../parts/parts.tsx";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { instancePageWords as w } from "../words/instance-page.ts";
 import { Screen } from "./screen.tsx";
 import { Terminal } from "./terminal.tsx";
@@ -33,6 +33,6 @@ function Output({ i, title }: { i: Instance; title: string }): VNode {
 export function GuestConsole({ i, screen }: { i: Instance; screen: boolean }): VNode {
   if (i.state !== "running") return <div class="stack guest"><Output i={i} title={w.lastOutput} /><p class="why">{w.notRunning}</p></div>;
 
-  const readOnly = <Output i={i} title={words.instance.serial} />;
+  const readOnly = <Output i={i} title={pageWords.instance.serial} />;
   return <div class="stack guest">{screen ? <Screen id={i.id} otherwise={readOnly} /> : <Terminal id={i.id} otherwise={readOnly} />}</div>;
 }

@@ -20,6 +20,7 @@ import { ErrorMessage, useWork } from "../parts/parts.tsx";
 import { ProblemsOf } from "../parts/problems.tsx";
 import { go } from "../parts/route.ts";
 import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { instancePageWords as w, protectionWords } from "../words/instance-page.ts";
 import { settingWords } from "../words/instance-settings.ts";
 import { snapshotWords } from "../words/storage.ts";
@@ -138,5 +139,5 @@ export function InstancePage({ id, tab }: { id: string; tab: string }): VNode {
   useEffect(() => void c.some([id]).catch(() => {}), [id]); // the page need not wait for a long list, which reports failures
 
   if (i !== undefined) return <Loaded key={id} i={i} tab={tab} />;
-  return <><Head title={id} />{c.loaded ? <Nothing icon={Server} text={words.instance.missing(id)} /> : c.failure === null && <Loading />}</>;
+  return <><Head title={id} />{c.loaded ? <Nothing icon={Server} text={pageWords.instance.missing(id)} /> : c.failure === null && <Loading />}</>;
 }

@@ -1,45 +1,25 @@
 /** The list of the account's instances. */
 import type { VNode } from "preact";
 import { useMemo } from "preact/hooks";
-import { ec2 } from "../data/api.ts";
 import { byNeed, matching, useCloud, type Instance } from "../data/cloud.ts";
 import { fleetLink } from "../data/fleet.ts";
-import { useLoaded } from "../data/hooks.ts";
 import { consoleLink } from "../data/instance-actions.ts";
 import { sortedBy } from "../data/sorting.ts";
 import { useShapes } from "../data/type-sizes.ts";
 import { useUtilization } from "../data/utilization.ts";
 import { Imports } from "../parts/jobs.tsx";
 import { Menu } from "../parts/menu.tsx";
-import { Command, Copy, ErrorMessage, useWork } from "../parts/parts.tsx";
+import { Copy, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { setQuery, useRoute } from "../parts/route.ts";
 import { Rows } from "../parts/rows.tsx";
 import { Heading, useChoice, useColumns } from "../parts/sheet.tsx";
 import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { SelectionActions, usualItems, verbItem } from "./instance-actions.tsx";
 import { columns, hostOf, instancesAsCSV } from "./instance-columns.tsx";
+import { Empty } from "./instances-empty.tsx";
 
 const w = words.instances;
-
-/** Guides the user to launch a first instance. */
-export function Empty(): VNode {
-  const c = useCloud();
-  const someImages = async (r: string): Promise<unknown[]> => (await ec2(r, "DescribeImages", { MaxResults: 5 })).list("imagesSet");
-  const [images] = useLoaded(() => c.inAllRegions(someImages), [c.rest]); // the launch form shows why images cannot be listed
-  const needsImage = images?.length === 0;
-  return (
-    <div class="empty">
-      <h2>{w.none}</h2>
-      {needsImage && <p>{w.needsImage}</p>}
-      <div class="row wrap">
-        <a class="btn main" href="/launch">{w.first}</a>
-        <a class="btn" href="/images">{w.getImage}</a>
-      </div>
-      <p class="quiet">{w.shell}</p>
-      <Command text="mica launch debian/12 web" />
-    </div>
-  );
-}
 
 export function Instances(): VNode {
   const c = useCloud();
@@ -88,9 +68,9 @@ export function Instances(): VNode {
           <ErrorMessage of={error} />
         </div>
         {shown.length === 0 && c.loaded ? <p class="quiet">{w.noMatch}</p> : (
-          <Rows rows={shown} head={<><td class="choice"><span class="said">{words.sheet.selected}</span></td>{seen.map(([key, col]) => <Heading key={key} name="sort" column={key} title={col.title} kind={col.kind} />)}<td /></>} line={(i, n) => (
+          <Rows rows={shown} head={<><td class="choice"><span class="said">{pageWords.sheet.selected}</span></td>{seen.map(([key, col]) => <Heading key={key} name="sort" column={key} title={col.title} kind={col.kind} />)}<td /></>} line={(i, n) => (
             <tr key={i.id} aria-rowindex={n} aria-selected={chosen.has(i.id)} class={c.changed.has(i.id) ? "changed" : ""}>
-              <td><input type="checkbox" class="check" aria-label={words.sheet.select(i.name || i.id)} checked={chosen.has(i.id)} onChange={() => toggle(i.id)} /></td>
+              <td><input type="checkbox" class="check" aria-label={pageWords.sheet.select(i.name || i.id)} checked={chosen.has(i.id)} onChange={() => toggle(i.id)} /></td>
               {seen.map(([key, col]) => <td key={key} class={col.kind}>{col.cell?.(i) ?? col.value(i)}</td>)}
               <td class="num deeds">{rowMenu(i)}</td>
             </tr>

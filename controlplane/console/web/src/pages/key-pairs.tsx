@@ -4,7 +4,7 @@ import { ec2 } from "../data/api.ts";
 import { keyPairForms } from "../forms/keypairs.ts";
 import { Id, When } from "../parts/cells.tsx";
 import { List, type Row } from "../parts/list.tsx";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { common, keyPairs } from "../words/access.ts";
 
 async function keyPairsIn(region: string): Promise<Row[]> {
@@ -20,4 +20,4 @@ async function keyPairsIn(region: string): Promise<Row[]> {
 
 const keyColumns = [[common.name], ["Type", "p2"], ["Fingerprint", "p3"], [common.age, "p2"]] as const;
 
-export const KeyPairs = (): VNode => <List main title={words.keys.title} none={keyPairs.none} columns={keyColumns} create={keyPairForms} load={keyPairsIn} />;
+export const KeyPairs = (): VNode => <List main title={pageWords.keys.title} none={keyPairs.none} columns={keyColumns} create={keyPairForms} load={keyPairsIn} />;

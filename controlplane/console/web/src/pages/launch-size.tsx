@@ -9,7 +9,8 @@ import { capacityFor, fitsAHost, suggestedShapes, type Room, type Shape } from "
 import { needsOf } from "../data/launch.ts";
 import { memoryText, sizeFor, sizeLabel, suitable, typedSize, type Size } from "../data/sizes.ts";
 import { Field, Part } from "../parts/parts.tsx";
-import { plural, words } from "../words.ts";
+import { plural } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { sizeWords } from "../words/instance-settings.ts";
 import { launchWords as w } from "../words/launch.ts";
 import { memorySize } from "../words/sizes.ts";
@@ -55,7 +56,7 @@ function OtherSize(p: Props & { size: Size | null; offered: readonly Size[]; roo
         <Field label={sizeWords.vcpus}>{(id) => <input {...bind(p, "vcpus", id)} type="number" min={1} required />}</Field>
         <Field label={sizeWords.memory}>{(id) => <input {...bind(p, "memory", id)} placeholder={sizeWords.memoryHelp} required autocomplete="off" />}</Field>
       </div>
-      <Field label={words.details.type}>{(id) => (
+      <Field label={pageWords.details.type}>{(id) => (
         <select class="input" id={id} value={size?.name ?? ""} onInput={(e) => select(e.currentTarget.value)}>
           {sizes.map((s) => <option key={s.name} value={s.name}>{label(s)}</option>)}
         </select>

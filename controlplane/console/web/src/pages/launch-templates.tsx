@@ -5,9 +5,9 @@ import { cloud } from "../data/cloud.ts";
 import { Called, Id, When } from "../parts/cells.tsx";
 import { List, type Row } from "../parts/list.tsx";
 import { go } from "../parts/route.ts";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 
-const w = words.templates;
+const w = pageWords.templates;
 
 async function launchFrom(region: string, template: string): Promise<void> {
   const reservation = await ec2(region, "RunInstances", { "LaunchTemplate.LaunchTemplateId": template, MinCount: 1, MaxCount: 1 });
@@ -23,7 +23,7 @@ function row(region: string, t: Node): Row {
     cells: [<Called name={name} id={id} />, <Id of={id} />, t.text("defaultVersionNumber"), <When at={t.time("createTime")} />],
     actions: [
       { name: w.launch, singleRow: true, run: () => launchFrom(region, id) },
-      { name: words.lists.delete, sure: w.goes(name), run: () => ec2(region, "DeleteLaunchTemplate", { LaunchTemplateId: id }) },
+      { name: pageWords.lists.delete, sure: w.goes(name), run: () => ec2(region, "DeleteLaunchTemplate", { LaunchTemplateId: id }) },
     ],
   };
 }

@@ -15,6 +15,7 @@ import { Facts } from "../parts/layout.tsx";
 import { Copy, ErrorMessage, Meter, Part, useWork } from "../parts/parts.tsx";
 import { go, useRoute } from "../parts/route.ts";
 import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { sizeWords } from "../words/instance-settings.ts";
 import { launchWords as w } from "../words/launch.ts";
 import { AutoStopFields } from "./auto-stop.tsx";
@@ -37,7 +38,7 @@ function Template({ order, save }: { order: Order; save: (name: string) => Promi
   const [name, setName] = useState<string | null>(null);
   const [saved, setSaved] = useState("");
   const [busy, error, run] = useWork();
-  const t = words.templates;
+  const t = pageWords.templates;
   if (name === null) {
     const begin = (): void => setName(order.name.replace(/[^\w()./-]+/g, "-").slice(0, 128));
     return <div><button type="button" class="btn plain" onClick={begin}>{t.save}</button><span class="quiet" role="status">{saved}</span></div>;

@@ -7,7 +7,8 @@ import { before, lessons, type Block } from "../data/lab.ts";
 import { Head } from "../parts/head.tsx";
 import { Condition, Mark, Named } from "../parts/mark.tsx";
 import { Copy, Part } from "../parts/parts.tsx";
-import { states, timeOf, words } from "../words.ts";
+import { states, timeOf } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { courseWords, learnWords } from "../words/course.ts";
 import { CourseProgress } from "./course-progress.tsx";
 import { ExercisePage, Exercises } from "./course.tsx";
@@ -96,7 +97,7 @@ function Live(): VNode {
   return (
     <aside class="stack live" aria-label={w.now}>
       <Servers of={cluster} />
-      <Part title={words.hosts.title}>
+      <Part title={pageWords.hosts.title}>
         <ul class="servers">{c.hosts.slice(0, 20).map((h) => <li key={h.ID}><b class="name">{h.Name}</b><Condition is={h.Up ? "running" : "failed"}>{h.Up ? "up" : "down"}</Condition><span class="names">{guests.filter((i) => c.hostOf.get(i.id) === h.ID).map((i) => <Named i={i} />)}</span></li>)}</ul>
       </Part>
       <Part title={w.seen}>

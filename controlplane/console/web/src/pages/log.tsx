@@ -6,9 +6,10 @@ import { useLoaded } from "../data/hooks.ts";
 import type { LogRecord } from "../data/types.gen.ts";
 import { When } from "../parts/cells.tsx";
 import { ErrorMessage } from "../parts/parts.tsx";
-import { count, words } from "../words.ts";
+import { count } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 
-const w = words.log;
+const w = pageWords.log;
 
 /** To find a row's entries the server reads its whole log, so that is requested once; the log's end is polled every second. */
 export function Log({ row = "" }: { row?: string }): VNode {

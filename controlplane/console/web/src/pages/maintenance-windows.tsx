@@ -15,7 +15,8 @@ import { Head } from "../parts/head.tsx";
 import { List, type Row } from "../parts/list.tsx";
 import { ErrorMessage, Part } from "../parts/parts.tsx";
 import { useRoute } from "../parts/route.ts";
-import { dateTime, words } from "../words.ts";
+import { dateTime } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { windowWords as w } from "../words/automation.ts";
 import { commandWords as c } from "../words/commands.ts";
 import { stepName } from "./automations.tsx";
@@ -44,7 +45,7 @@ const windowRows = async (region: string): Promise<Row[]> => Promise.all((await 
     cells: [<Link to={windowPage(region, WindowId)} name={m.Name} />, last && <Outcome is={statusOf(last.Status)} />, scheduleOf(m), nextRun(m)],
     actions: [
       { name: m.Enabled ? w.disable : w.enable, run: () => ssm(region, "UpdateMaintenanceWindow", { WindowId, Enabled: !m.Enabled }) },
-      { name: words.lists.delete, sure: w.goes(m.Name), run: () => ssm(region, "DeleteMaintenanceWindow", { WindowId }) },
+      { name: pageWords.lists.delete, sure: w.goes(m.Name), run: () => ssm(region, "DeleteMaintenanceWindow", { WindowId }) },
     ],
   };
 }));

@@ -9,7 +9,7 @@ import { hostChoices } from "../forms/pools.tsx";
 import { Finding } from "../parts/findings.tsx";
 import { confirm, openForm, type Form, type Values } from "../parts/form.ts";
 import { Loading, Nothing } from "../parts/layout.tsx";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { withLabels } from "../words/machines.ts";
 import { maintenanceWords as w } from "../words/maintenance.ts";
 import { JobPanel, JobsFailure, MaintenanceHead, isActive, useOperatorJobs } from "./operator-jobs.tsx";
@@ -34,7 +34,7 @@ const fromOlderLeader = (failure: unknown): boolean => hasCode(failure, "Unknown
 export async function askToDrain(h: Host): Promise<void> {
   const plan = await json<Departure[]>(`operator/hosts/${h.ID}/drain`).catch((e: unknown) => (fromOlderLeader(e) ? null : Promise.reject(e)));
   confirm({
-    action: words.hosts.drainHost(h.Name),
+    action: pageWords.hosts.drainHost(h.Name),
     text: (
       <div class="findings">
         <p>{w.cordons}</p>

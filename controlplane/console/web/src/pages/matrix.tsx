@@ -8,9 +8,9 @@ import { Head } from "../parts/head.tsx";
 import { Mark } from "../parts/mark.tsx";
 import { ErrorMessage, useWork } from "../parts/parts.tsx";
 import { setQuery, useRoute } from "../parts/route.ts";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 
-const w = words.matrix, reach = words.reach;
+const w = pageWords.matrix, reach = pageWords.reach;
 
 function called(c: Cloud, e: ReachEnd): string {
   if (e.count === 0) return w.internet;

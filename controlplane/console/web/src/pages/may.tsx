@@ -5,9 +5,9 @@ import { json } from "../data/api.ts";
 import type { AccessExplanation } from "../data/types.gen.ts";
 import { Mark } from "../parts/mark.tsx";
 import { Part, ErrorMessage, useSubmit } from "../parts/parts.tsx";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 
-const w = words.may;
+const w = pageWords.may;
 
 export function May(): VNode {
   const form = useRef<HTMLFormElement>(null);

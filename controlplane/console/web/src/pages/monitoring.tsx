@@ -12,7 +12,7 @@ import { Head } from "../parts/head.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { Condition } from "../parts/mark.tsx";
 import { ErrorMessage } from "../parts/parts.tsx";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { alarms as w, dashboards } from "../words/monitoring.ts";
 
 function alarmRow(region: string, a: Node): Row {
@@ -25,7 +25,7 @@ function alarmRow(region: string, a: Node): Row {
       // Composite alarms and other metric math need the API.
       ...(a.text("MetricName") === "" && !hasBand(a) ? [] : [formAction(w.edit, () => editAlarm(region, a))]),
       { name: acts ? w.mute : w.unmute, run: () => cloudwatch(region, acts ? "DisableAlarmActions" : "EnableAlarmActions", alarm) },
-      { name: words.lists.delete, sure: w.goes(name), run: () => cloudwatch(region, "DeleteAlarms", alarm) },
+      { name: pageWords.lists.delete, sure: w.goes(name), run: () => cloudwatch(region, "DeleteAlarms", alarm) },
     ],
   };
 }
@@ -37,14 +37,14 @@ async function dashboardRows(region: string): Promise<Row[]> {
     return {
       id: name,
       cells: [<Link to={`/monitoring/${encodeURIComponent(name)}`} name={name} />, <When at={d.time("LastModified")} />],
-      actions: [{ name: words.lists.delete, sure: dashboards.goes(name), run: remove }],
+      actions: [{ name: pageWords.lists.delete, sure: dashboards.goes(name), run: remove }],
     };
   });
 }
 
 export const Alarms = (): VNode => (
   <List
-    main title={words.monitoring.alarms} none={w.none} columns={[["Name"], ["State"], ["State age", "p2"], ["Reason", "p3 tall"]]}
+    main title={pageWords.monitoring.alarms} none={w.none} columns={[["Name"], ["State"], ["State age", "p2"], ["Reason", "p3 tall"]]}
     create={[createAlarm()]} load={async (region) => (await alarmsIn(region)).map((a) => alarmRow(region, a))}
   />
 );

@@ -8,10 +8,11 @@ import { Head } from "../parts/head.tsx";
 import { Mark, Named } from "../parts/mark.tsx";
 import { ErrorMessage, useWork } from "../parts/parts.tsx";
 import { useRoute } from "../parts/route.ts";
-import { plural, words } from "../words.ts";
+import { plural } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { Packet } from "./packet.tsx";
 
-const w = words.network;
+const w = pageWords.network;
 
 /** Up to this many route targets of a VPC are drawn as lines. The rest are listed as text. */
 const lines = 4;

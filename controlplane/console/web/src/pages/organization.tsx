@@ -11,14 +11,14 @@ import type { Form } from "../parts/form.ts";
 import { Head } from "../parts/head.tsx";
 import { List, formAction, type Action, type Row } from "../parts/list.tsx";
 import { ErrorMessage, Part } from "../parts/parts.tsx";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { organizationWords as w } from "../words/organization.ts";
 
 const link = (to: Named, name = to.Name): VNode => <Link to={org.pageOf(to.Id)} name={name} />;
 const button = (form: Form): VNode => <FormButton label={form.action} form={() => form} />;
 
 const deletion = (sure: string, action: string, body: object): Action =>
-  ({ name: words.lists.delete, sure, run: () => organizations(action, body) });
+  ({ name: pageWords.lists.delete, sure, run: () => organizations(action, body) });
 
 const detachment = (p: Policy, from: Named): Action[] => (!org.manages(from) || p.AwsManaged && !isOperator() ? [] : [{
   name: w.detach, sure: w.detachText(p.Name, from.Name) + (p.AwsManaged ? w.deniesTheRest(from.Name) : ""),

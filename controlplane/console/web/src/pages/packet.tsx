@@ -10,9 +10,9 @@ import { DraftInput } from "../parts/draft.tsx";
 import { Mark } from "../parts/mark.tsx";
 import { ErrorMessage, useWork } from "../parts/parts.tsx";
 import { setQuery, useRoute } from "../parts/route.ts";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 
-const w = words.reach;
+const w = pageWords.reach;
 
 /** Finds the instance that the user's text identifies. Null means the internet. */
 function whom(text: string): Instance | null | undefined {

@@ -7,6 +7,7 @@ import { useTypedAnswer } from "../parts/answer.ts";
 import { Mark } from "../parts/mark.tsx";
 import { ErrorMessage } from "../parts/parts.tsx";
 import { count, words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { launchWords as w } from "../words/launch.ts";
 
 export function Findings({ data }: { data: string }): VNode {
@@ -42,8 +43,8 @@ export function Plan({ region, params, takes, image, names, quiet }: PlanProps):
         {names.length > 0 && <><dt>{w.names}</dt><dd>{names.length > 3 ? `${names[0]} … ${names.at(-1)}` : names.join(", ")}</dd></>}
         <dt>{w.image}</dt><dd>{image}</dd>
         <dt>{w.takes}</dt><dd>{takes}</dd>
-        {made !== undefined && <><dt>{words.lists.volumes}</dt><dd>{count(made.volumes)} ({count(made.gib)} GiB in total)</dd><dt>{w.zone}</dt><dd>{made.zone}</dd></>}
-        {made?.hosts !== undefined && <><dt>{words.details.host}</dt><dd>{Object.entries(made.hosts).map(([name, n]) => (n > 1 ? `${name} (${n})` : name)).join(", ")}</dd></>}
+        {made !== undefined && <><dt>{pageWords.lists.volumes}</dt><dd>{count(made.volumes)} ({count(made.gib)} GiB in total)</dd><dt>{w.zone}</dt><dd>{made.zone}</dd></>}
+        {made?.hosts !== undefined && <><dt>{pageWords.details.host}</dt><dd>{Object.entries(made.hosts).map(([name, n]) => (n > 1 ? `${name} (${n})` : name)).join(", ")}</dd></>}
         {made !== undefined && <PriceFacts of={made.price} />}
       </dl>
       {made?.why !== undefined && <details><summary>{w.whyHost}</summary><p class="why">{made.why}</p></details>}

@@ -16,11 +16,11 @@ import { Command, Part, ErrorMessage } from "../parts/parts.tsx";
 import { RuleEditor, type NewRule } from "../parts/rule-editor.tsx";
 import { ipv6Words } from "../words/ipv6.ts";
 import { net } from "../words/network.ts";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { Packet } from "./packet.tsx";
 import { WindowsLogin } from "./windows.tsx";
 
-const w = words.reach;
+const w = pageWords.reach;
 
 interface Rule { readonly id: string; readonly group: string; readonly who: string; readonly what: string; readonly ssh: boolean }
 
@@ -89,7 +89,7 @@ export function Reach({ i }: { i: Instance }): VNode {
     }, setUnread);
   }, [i.region, groups, i.ipv6, c.rest, changes]);
   const close = (r: Rule): void => confirm({
-    action: words.rules.removeRule, text: `${words.rules.goes(`${r.who} ${r.what}`)} ${sharedWarning(r.group, i)}`,
+    action: pageWords.rules.removeRule, text: `${pageWords.rules.goes(`${r.who} ${r.what}`)} ${sharedWarning(r.group, i)}`,
     run: () => ec2(i.region, "RevokeSecurityGroupIngress", { GroupId: r.group, SecurityGroupRuleId: [r.id] }).then(() => count((k) => k + 1)),
   });
   const changeGroups = <button class="btn plain small push" onClick={() => openForm(changeGroupsForm(i))}>{net.group.change}…</button>;

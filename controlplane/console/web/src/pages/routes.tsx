@@ -12,7 +12,7 @@ import { List, formAction, type Row } from "../parts/list.tsx";
 import { ErrorMessage } from "../parts/parts.tsx";
 import { resourceRows } from "../parts/resource-rows.ts";
 import { net } from "../words/network.ts";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 
 const tableRows = resourceRows("table", (t, label) => ({
   id: t.id,
@@ -45,7 +45,7 @@ async function routeRows({ region, id }: Resource): Promise<Row[]> {
 
 export function RouteTable({ id }: { id: string }): VNode {
   const [table, failure] = useResource(async () => (await cloud.inAllRegions((r) => describe(r, "table", { "route-table-id": id })))[0]);
-  if (table === null) return <p>{words.rules.missing(id)}</p>;
+  if (table === null) return <p>{pageWords.rules.missing(id)}</p>;
   if (table === undefined) return <ErrorMessage of={failure} />;
   return (
     <>

@@ -13,9 +13,10 @@ import { Mark, Named } from "../parts/mark.tsx";
 import { Part, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { RuleEditor, type NewRule } from "../parts/rule-editor.tsx";
 import { ipv6Words } from "../words/ipv6.ts";
-import { plural, words } from "../words.ts";
+import { plural } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 
-const w = words.rules;
+const w = pageWords.rules;
 
 /** A rule as it is shown, and its effect given the other rules. */
 interface Line extends Rule { readonly title: string; readonly what: string; readonly note: string; readonly mark: string; readonly idle: boolean; readonly allows: boolean; readonly remove?: () => Promise<unknown> }
@@ -27,8 +28,8 @@ const rangeText = (peer: string): string => (peer === "0.0.0.0/0" ? w.anyone : p
 
 function portsOf(r: Rule): string {
   if (r.protocol === "-1") return w.any;
-  if (r.protocol.startsWith("icmp")) return words.reach.ping;
-  return r.from === -1 ? r.protocol : words.reach.port(r.protocol, String(r.from), String(r.to));
+  if (r.protocol.startsWith("icmp")) return pageWords.reach.ping;
+  return r.from === -1 ? r.protocol : pageWords.reach.port(r.protocol, String(r.from), String(r.to));
 }
 
 interface SideProps {
@@ -97,7 +98,7 @@ export function Group({ id }: { id: string }): VNode {
       peer: r.text("cidrIpv4") || r.text("cidrIpv6") || r.text("prefixListId") || r.text("referencedGroupInfo", "groupId"),
     }));
     const dualStack = await isDualStack(g.region, g.node.text("vpcId"));
-    const who = (peer: string): string => (called.has(peer) ? words.reach.members(called.get(peer) ?? peer) : rangeText(peer));
+    const who = (peer: string): string => (called.has(peer) ? pageWords.reach.members(called.get(peer) ?? peer) : rangeText(peer));
     setGroup({ region: g.region, name: g.node.text("groupName"), what: g.node.text("groupDescription"), lines: rules.map((r): Line => {
       const by = rules.find((o) => o !== r && covers(o, r, dualStack) && (!covers(r, o, dualStack) || o.id < r.id)); // of two identical rules, only one is marked
       return { ...r, title: who(r.peer), what: portsOf(r), allows: true, idle: true, mark: !dualStack && ipv6Only(r) ? w.ipv6 : by === undefined ? "" : w.covered(`${who(by.peer)} ${portsOf(by)}`), remove: () => ec2(g.region, r.egress ? "RevokeSecurityGroupEgress" : "RevokeSecurityGroupIngress", { GroupId: id, SecurityGroupRuleId: [r.id] }) };
@@ -142,7 +143,7 @@ export function Acl({ id }: { id: string }): VNode {
       from: number(e.text("portRange", "from") || e.text("icmpTypeCode", "type")), to: number(e.text("portRange", "to") || e.text("icmpTypeCode", "code")), note: "",
     })).filter((e) => Number(e.id) < 32767).sort((x, y) => Number(x.id) - Number(y.id));
     const dualStack = await isDualStack(a.region, a.node.text("vpcId")), unused = (e: Rule): boolean => !dualStack && ipv6Only(e);
-    setAcl({ region: a.region, name: a.node.tags()["Name"] ?? (a.node.text("default") === "true" ? words.network.usual : id), lines: entries.map((e, n): Line => {
+    setAcl({ region: a.region, name: a.node.tags()["Name"] ?? (a.node.text("default") === "true" ? pageWords.network.usual : id), lines: entries.map((e, n): Line => {
       const before = entries.slice(0, n).filter((o) => !unused(o));
       const whole = before.find((o) => covers(o, e)), part = before.find((o) => o.allows !== e.allows && overlap(o, e));
       return { ...e, title: rangeText(e.peer), what: portsOf(e), idle: unused(e) || whole !== undefined, mark: unused(e) ? w.ipv6 : whole !== undefined ? w.shadowed(whole.id) : part !== undefined ? w.partly(part.id) : "", remove: () => ec2(a.region, "DeleteNetworkAclEntry", { NetworkAclId: id, RuleNumber: e.id, Egress: e.egress }) };

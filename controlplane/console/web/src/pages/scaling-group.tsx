@@ -13,8 +13,9 @@ import { Status } from "../parts/status.tsx";
 import { net } from "../words/network.ts";
 import { scaling } from "../words/scaling.ts";
 import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 
-const w = words.scaling;
+const w = pageWords.scaling;
 
 /** A group has a status only while it is being deleted. */
 export const isDeleting = (group: Node): boolean => group.text("Status") !== "";
@@ -70,7 +71,7 @@ export function ScalingGroupPage({ region, name }: { region: string; name: strin
       <Head title={name}>{group && <Summary region={region} group={group} />}</Head>
       <ErrorMessage of={failure} />
       {group && <SuspendedProcesses region={region} group={group} />}
-      {group === null ? <p>{words.rules.missing(name)}</p> : (
+      {group === null ? <p>{pageWords.rules.missing(name)}</p> : (
         <>
           <List
             global polled title={words.instances.title} none={w.noInstances} columns={[["Name"], ["ID", "p2"], ["State"], ["Health", "p2"], ["Zone", "p2"], ["Type", "p3"]]}

@@ -7,10 +7,10 @@ import { Link, When } from "../parts/cells.tsx";
 import { List, type Row } from "../parts/list.tsx";
 import { Status } from "../parts/status.tsx";
 import { scaling } from "../words/scaling.ts";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { isDeleting } from "./scaling-group.tsx";
 
-const w = words.scaling;
+const w = pageWords.scaling;
 
 function groupRow(region: string, g: Node): Row {
   const name = g.text("AutoScalingGroupName"), { MinSize: min, DesiredCapacity: desired, MaxSize: max } = sizesOf(g);

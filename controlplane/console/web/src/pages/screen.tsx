@@ -5,10 +5,10 @@ import type RFB from "@novnc/novnc";
 import { sleep } from "../data/api.ts";
 import { keys, strokesOf, type Key } from "../data/strokes.ts";
 import { ErrorMessage } from "../parts/parts.tsx";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { GuestHead, ReadOnly, refused, socketTo } from "./terminal.tsx";
 
-const w = words.screen;
+const w = pageWords.screen;
 
 /** The key combinations that browsers and desktops intercept. */
 const special: Record<string, readonly Key[]> = {
@@ -31,7 +31,7 @@ function press(screen: RFB, chord: readonly Key[]): void {
 export function Screen({ id, otherwise }: { id: string; otherwise: VNode }): VNode {
   const at = useRef<HTMLDivElement>(null), section = useRef<HTMLElement>(null);
   const screen = useRef<RFB | null>(null);
-  const [state, setState] = useState<string>(words.instance.joining);
+  const [state, setState] = useState<string>(pageWords.instance.joining);
   const [why, setWhy] = useState("");
   const [denial, setDenial] = useState("");
   const [tries, again] = useState(0);
@@ -40,7 +40,7 @@ export function Screen({ id, otherwise }: { id: string; otherwise: VNode }): VNo
   useEffect(() => {
     let left = false;
     setWhy("");
-    setState(words.instance.joining);
+    setState(pageWords.instance.joining);
     void import("@novnc/novnc").then(({ default: Rfb }) => {
       if (left || at.current === null) return;
       const socket = socketTo("screen", id);
@@ -54,14 +54,14 @@ export function Screen({ id, otherwise }: { id: string; otherwise: VNode }): VNo
         if (left) return;
         screen.current?.disconnect();
         screen.current = null;
-        setState(words.instance.over);
+        setState(pageWords.instance.over);
         setWhy(e.code === refused ? sentence(e.reason) : w.ended);
       });
       const s = new Rfb(at.current, socket);
       s.scaleViewport = true;
       s.background = "none";
       s.addEventListener("connect", () => {
-        setState(words.instance.connected);
+        setState(pageWords.instance.connected);
         const canvas = at.current?.querySelector("canvas");
         canvas?.setAttribute("aria-label", w.title);
         canvas?.setAttribute("tabindex", "0");
@@ -83,7 +83,7 @@ export function Screen({ id, otherwise }: { id: string; otherwise: VNode }): VNo
     screen.current?.focus();
   };
   if (denial !== "") return <ReadOnly why={denial} output={otherwise} />;
-  const on = state === words.instance.connected;
+  const on = state === pageWords.instance.connected;
   return (
     <section class={why === "" ? "term screen" : "term screen none"} aria-label={w.title} ref={section}>
       <GuestHead id={id} tab="screen" state={state}>
@@ -92,7 +92,7 @@ export function Screen({ id, otherwise }: { id: string; otherwise: VNode }): VNo
           <button aria-expanded={pasting} onClick={() => paste(!pasting)}>{w.paste}</button>
           <button class="p2" aria-pressed={!fits} onClick={() => fit(!fits)}>{fits ? w.whole : w.fit}</button>
         </>}
-        <button onClick={() => void section.current?.requestFullscreen()}>{words.instance.full}</button>
+        <button onClick={() => void section.current?.requestFullscreen()}>{pageWords.instance.full}</button>
       </GuestHead>
       {pasting && <Paste screen={screen} done={() => paste(false)} />}
       {why !== "" && <div class="unseen"><p>{why}</p><button class="btn" onClick={() => again(tries + 1)}>{w.again}</button></div>}

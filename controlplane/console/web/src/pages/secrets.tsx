@@ -10,7 +10,7 @@ import { FormButton } from "../parts/form-button.tsx";
 import { Head } from "../parts/head.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { ErrorMessage } from "../parts/parts.tsx";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { secretWords as w } from "../words/secrets.ts";
 import { tagWords } from "../words/tags.ts";
 
@@ -25,7 +25,7 @@ const secretRow = (s: Secret): Row => ({
   ],
   actions: [
     active(s) ? formAction(w.show, () => showValue(s)) : { name: w.restore, run: () => change(s, "RestoreSecret") },
-    formAction(words.lists.delete, () => deleteSecret(s)),
+    formAction(pageWords.lists.delete, () => deleteSecret(s)),
   ],
 });
 

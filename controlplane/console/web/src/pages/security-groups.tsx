@@ -8,7 +8,8 @@ import { Id } from "../parts/cells.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { resourceRows } from "../parts/resource-rows.ts";
 import { net } from "../words/network.ts";
-import { plural, words } from "../words.ts";
+import { plural } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 
 const w = net.group;
 
@@ -54,7 +55,7 @@ async function groupRows(region: string): Promise<Row[]> {
 
 const aclRows = resourceRows("acl", (a, label) => ({
   id: a.id,
-  cells: [<Name of={a} />, <Id of={a.id} />, words.rules.subnets(a.node.list("associationSet").length), label(a.node.text("vpcId"))],
+  cells: [<Name of={a} />, <Id of={a.id} />, pageWords.rules.subnets(a.node.list("associationSet").length), label(a.node.text("vpcId"))],
   actions: a.node.text("default") === "true" ? [] : [formAction(net.delete, () => deleteACLForm(a))],
 }));
 
@@ -67,7 +68,7 @@ export const SecurityGroups = (): VNode => (
 
 export const NetworkACLs = (): VNode => (
   <List
-    main title={words.rules.acls} none={net.acl.none} create={[createACLForm]} load={aclRows}
+    main title={pageWords.rules.acls} none={net.acl.none} create={[createACLForm]} load={aclRows}
     columns={[["Name"], ["ID", "p3"], ["Associated with"], ["VPC", "p2"]]}
   />
 );

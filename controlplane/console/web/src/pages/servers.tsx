@@ -8,9 +8,10 @@ import { Mark } from "../parts/mark.tsx";
 import { Menu } from "../parts/menu.tsx";
 import { Part } from "../parts/parts.tsx";
 import { count, words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { failoverWords, hostFormWords } from "../words/host-pages.ts";
 
-const w = words.servers;
+const w = pageWords.servers;
 
 const role = (s: Server): keyof typeof w.roles => (!s.Healthy ? "silent" : s.Leader ? "leads" : s.Voter ? "follows" : s.InRaft ? "standby" : "joining");
 

@@ -9,18 +9,18 @@ import { cloneForm, rollbackForm } from "../forms/snapshots.tsx";
 import { restoreVolumeForm, rollBackRootForm } from "../forms/volumes.tsx";
 import { Called, Id, When, instance } from "../parts/cells.tsx";
 import { List, formAction, type Action, type Row } from "../parts/list.tsx";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { snapshotWords, volumeWords } from "../words/storage.ts";
 
 /** What EC2 gives as the volume of a snapshot that was copied or imported. */
 const noVolume = "vol-ffffffff";
 
-const w = words.lists;
+const w = pageWords.lists;
 
 /** The cells for a snapshot's name and state. A phone has no State column, so a failure is also below the name. */
 function nameAndState(name: string, id: string, state: string, failure: string | null): [VNode, VNode | string] {
   if (failure === null) return [<Called name={name} id={id} />, state];
-  const reason = <span class="poor reason">{words.volumes.shotFailed(failure)}</span>;
+  const reason = <span class="poor reason">{pageWords.volumes.shotFailed(failure)}</span>;
   return [<><Called name={name} id={id} /><span class="sub">{reason}</span></>, reason];
 }
 

@@ -11,7 +11,8 @@ import { confirm, openForm } from "../parts/form.ts";
 import { JobNotice } from "../parts/jobs.tsx";
 import { Loading } from "../parts/layout.tsx";
 import { Part, ErrorMessage, useWork } from "../parts/parts.tsx";
-import { moment, since, words } from "../words.ts";
+import { moment, since } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { snapshotWords as w } from "../words/storage.ts";
 
 function SnapshotItem({ i, s }: { i: Instance; s: InstanceSnapshot }): VNode {
@@ -23,7 +24,7 @@ function SnapshotItem({ i, s }: { i: Instance; s: InstanceSnapshot }): VNode {
       <div>
         <p class="reason"><b>{s.name}</b> <span class="quiet" title={moment(created)}>{w.summary(since(created), s.volumes?.length ?? 0, sizeOf(s))}</span></p>
         {s.state === "pending" && <p class="why">{w.pending(s.percent)}</p>}
-        {s.state === "failed" && <ErrorMessage of={words.volumes.shotFailed(s.reason ?? "")} />}
+        {s.state === "failed" && <ErrorMessage of={pageWords.volumes.shotFailed(s.reason ?? "")} />}
       </div>
       <span class="row wrap">
         {s.state === "available" && i.state !== "terminated" && (

@@ -4,9 +4,9 @@ import { ec2, type Node } from "../data/api.ts";
 import { Id, instance } from "../parts/cells.tsx";
 import { List, type Row } from "../parts/list.tsx";
 import { Status } from "../parts/status.tsx";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 
-const w = words.scaling;
+const w = pageWords.scaling;
 
 function spotRow(region: string, s: Node): Row {
   const id = s.text("spotInstanceRequestId");

@@ -5,9 +5,9 @@ import { createSubnetForm, deleteSubnetForm, editSubnetForm } from "../forms/sub
 import { Called } from "../parts/cells.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { net } from "../words/network.ts";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 
-const w = words.lists;
+const w = pageWords.lists;
 
 function row(v: Vpc, s: Subnet): Row {
   const targets = s.ways.map((id) => v.ways.find((x) => x.id === id)?.name ?? id).join(", ");

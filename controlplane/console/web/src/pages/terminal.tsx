@@ -1,10 +1,10 @@
 /** A guest's serial console. This module is loaded on demand. */
 import type { ComponentChildren, VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { settingWords } from "../words/instance-settings.ts";
 
-const w = words.instance;
+const w = pageWords.instance;
 
 /** The WebSocket close code that the server sends when there is nothing to connect to. */
 export const refused = 4000;
@@ -46,7 +46,7 @@ export function GuestHead({ id, tab, state, children }: { id: string; tab: "seri
     return () => section?.removeEventListener("keydown", leave, true);
   }, []);
   const way = (to: string, name: string, here: boolean): VNode => <a href={to} title={w.leave} {...(here ? { "aria-current": "page" as const } : {})}>{name}</a>;
-  return <header ref={head}>{way(`/instances/${id}/console`, w.serial, tab === "serial")}{way(`/instances/${id}/screen`, words.screen.title, tab === "screen")}<span class="state" role="status">{state}</span><span class="push row">{children}</span></header>;
+  return <header ref={head}>{way(`/instances/${id}/console`, w.serial, tab === "serial")}{way(`/instances/${id}/screen`, pageWords.screen.title, tab === "screen")}<span class="state" role="status">{state}</span><span class="push row">{children}</span></header>;
 }
 
 /** xterm.js writes its styles into style elements, which the CSP blocks. This converts them to the page's own style sheets. */
@@ -140,7 +140,7 @@ export function Terminal({ id, otherwise }: Props): VNode {
     };
   }, [id]);
   if (denial !== "") return <ReadOnly why={denial} output={otherwise} />;
-  if (unavailable !== null) return <ReadOnly why={unavailable} output={otherwise}><a href={`/instances/${id}/screen`}>{words.screen.title}</a></ReadOnly>;
+  if (unavailable !== null) return <ReadOnly why={unavailable} output={otherwise}><a href={`/instances/${id}/screen`}>{pageWords.screen.title}</a></ReadOnly>;
   return (
     <section class="term" aria-label={w.serial}>
       <GuestHead id={id} tab="serial" state={state}><button onClick={() => void at.current?.requestFullscreen()}>{w.full}</button></GuestHead>

@@ -6,7 +6,7 @@ import { addSubscription, confirmSubscription, newTopic, sendTest } from "../for
 import { Called } from "../parts/cells.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { Condition } from "../parts/mark.tsx";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { topics as w } from "../words/monitoring.ts";
 
 async function topicRows(region: string): Promise<Row[]> {
@@ -16,7 +16,7 @@ async function topicRows(region: string): Promise<Row[]> {
     actions: [
       formAction(w.subscribe, () => addSubscription(region, arn)),
       formAction(w.test, () => sendTest(region, arn)),
-      { name: words.lists.delete, sure: w.goes(topicName(arn)), run: () => sns(region, "DeleteTopic", { TopicArn: arn }) },
+      { name: pageWords.lists.delete, sure: w.goes(topicName(arn)), run: () => sns(region, "DeleteTopic", { TopicArn: arn }) },
     ],
   }));
 }

@@ -5,10 +5,10 @@ import { labelOf, listVolumes, openModifications, type Volume } from "../data/vo
 import { attachVolumeForm, canDetach, createVolumeForm, detachVolumeForm, resizeVolumeForm } from "../forms/volumes.tsx";
 import { Called, Id, When, instance } from "../parts/cells.tsx";
 import { List, formAction, type Action, type Row } from "../parts/list.tsx";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { volumeWords } from "../words/storage.ts";
 
-const w = words.lists;
+const w = pageWords.lists;
 
 function volumeRow(v: Volume, modification: string | undefined): Row {
   const { id, region } = v, name = labelOf(v);

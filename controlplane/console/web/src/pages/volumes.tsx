@@ -11,7 +11,8 @@ import { ejectCDForm, insertCDForm } from "../forms/cds.ts";
 import { addVolumeForm, attachToInstanceForm, canDetach, detachVolumeForm, resizeVolumeForm, restoreVolumeForm } from "../forms/volumes.tsx";
 import { openForm } from "../parts/form.ts";
 import { Part, ErrorMessage, useWork } from "../parts/parts.tsx";
-import { natural, since, words } from "../words.ts";
+import { natural, since } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { cdWords } from "../words/cds.ts";
 import { volumeWords as w } from "../words/storage.ts";
 
@@ -51,7 +52,7 @@ function SnapshotStatus({ of }: { of: readonly Snapshot[] }): VNode {
     <>
       {of.length === 0 && <p class="why">{w.noShot}</p>}
       {pending !== undefined && <p class="why">{w.making} {pending.progress}</p>}
-      {last?.state === "error" && <ErrorMessage of={words.volumes.shotFailed(last.reason)} />}
+      {last?.state === "error" && <ErrorMessage of={pageWords.volumes.shotFailed(last.reason)} />}
       {good !== undefined && <p class="why">{w.shot(since(good.at))}</p>}
     </>
   );

@@ -9,7 +9,7 @@ import { Called, Id } from "../parts/cells.tsx";
 import { FormButton } from "../parts/form-button.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { net } from "../words/network.ts";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 
 const row = (vpc: Resource): Row => ({
   id: vpc.id,
@@ -21,7 +21,7 @@ const row = (vpc: Resource): Row => ({
 
 export const Vpcs = (): VNode => (
   <List
-    main title={net.vpc.title} none={words.network.none}
+    main title={net.vpc.title} none={pageWords.network.none}
     columns={[["Name"], ["ID", "p2"], ["CIDR blocks", "long"], ["IPv6 blocks", "p2"], ["Region", "p2"]]}
     more={<span class="push row"><FormButton label={net.vpc.create} form={vpcWizard} /></span>}
     load={async (region) => (await describe(region, "vpc")).map(row)}

@@ -5,6 +5,7 @@ import { useContext, useLayoutEffect, useRef, useState } from "preact/hooks";
 import uPlot from "uplot";
 import { useTheme } from "../data/theme.ts";
 import { dateTime, words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { chartWords as w } from "../words/charts.ts";
 import { Icon } from "./icon.tsx";
 import { Dialog } from "./parts.tsx";
@@ -36,7 +37,7 @@ const dashes = [[], [6, 3], [2, 3], [8, 3, 2, 3]];
 /** Returns the colour of a design token as #rrggbb. A canvas cannot resolve light-dark() itself. */
 function colourOf(token: string, within: HTMLElement): string {
   const probe = within.appendChild(document.createElement("i"));
-  probe.style.color = `var(${token})`;
+  probe.style.color = `var(--${token})`;
   const channels = getComputedStyle(probe).color.match(/\d+/g) ?? [];
   probe.remove();
   return `#${channels.slice(0, 3).map((n) => Number(n).toString(16).padStart(2, "0")).join("")}`;
@@ -52,10 +53,10 @@ function tickLabel(seconds: number): string {
 }
 
 function optionsOf(box: HTMLElement, { lines, shown, top = 0 }: ChartProps): uPlot.Options {
-  const line = { stroke: colourOf("--line", box), width: 1 };
-  const axis = { stroke: colourOf("--ink-3", box), font: `11px ${getComputedStyle(box).fontFamily}`, grid: line, ticks: { show: false }, gap: 4 };
+  const line = { stroke: colourOf("line", box), width: 1 };
+  const axis = { stroke: colourOf("ink-3", box), font: `11px ${getComputedStyle(box).fontFamily}`, grid: line, ticks: { show: false }, gap: 4 };
   const series = lines.map((_, n): uPlot.Series => {
-    const stroke = colourOf(`--series-${n % colours + 1}`, box);
+    const stroke = colourOf(`series-${n % colours + 1}`, box);
     // Colour is not the only difference between two lines.
     const dash = (dashes[n % dashes.length] ?? []).map((length) => length * devicePixelRatio);
     const points: uPlot.Series.Points = { show: false, size: 4, fill: stroke, filter: lonePoints };
@@ -130,7 +131,7 @@ function Figure({ chart, enlarge }: { chart: ChartProps; enlarge?: () => void })
   const valueOf = ({ values }: Line): number | null => (pointed !== null ? values[pointed] : ended ? null : values.slice(-3).findLast((v) => v !== null)) ?? null;
   const all = lines.flatMap((line) => line.values.filter((v) => v !== null));
   const time = pointed === null ? undefined : times[pointed];
-  const summary = all.length === 0 ? words.graphs.noData : words.graphs.peak(shown(Math.max(...all)));
+  const summary = all.length === 0 ? pageWords.graphs.noData : pageWords.graphs.peak(shown(Math.max(...all)));
 
   return (
     <figure class="chart">

@@ -3,10 +3,10 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { cloudwatch, type Params } from "../data/api.ts";
 import { useLoaded } from "../data/hooks.ts";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { Chart } from "./chart.tsx";
 
-const w = words.graphs;
+const w = pageWords.graphs;
 
 /** The number of periods in a graph, by the seconds of one period. */
 const periods = new Map([[60, 60], [300, 288], [1800, 336]]);

@@ -4,6 +4,7 @@ import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { useCloud } from "../data/cloud.ts";
 import { sortedBy } from "../data/sorting.ts";
 import { hasWords, words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { csv, textOf, valueOf } from "./cell-values.ts";
 import { confirm, openForm, type Form } from "./form.ts";
 import { Loading } from "./layout.tsx";
@@ -63,9 +64,9 @@ function together(name: string, rows: readonly Row[]): Action {
   const run = async (): Promise<void> => {
     const refused: unknown[] = [];
     for (const action of all) await action.run().catch((e: unknown) => refused.push(e));
-    if (refused.length > 0) throw new Error(words.sheet.refused(refused.length, all.length, refused[0] instanceof Error ? refused[0].message : ""));
+    if (refused.length > 0) throw new Error(pageWords.sheet.refused(refused.length, all.length, refused[0] instanceof Error ? refused[0].message : ""));
   };
-  return { name, run, ...(sure.length === 0 ? {} : { sure: sure.slice(0, few).join(" ") + (sure.length > few ? ` ${words.sheet.likewise(sure.length - few)}` : "") }) };
+  return { name, run, ...(sure.length === 0 ? {} : { sure: sure.slice(0, few).join(" ") + (sure.length > few ? ` ${pageWords.sheet.likewise(sure.length - few)}` : "") }) };
 }
 
 /** A list's columns and rows with a column for the region, unless it has one. */
@@ -121,10 +122,10 @@ export function List({ title, main = false, none, columns: own, load: loadOwn, m
   };
   const tools = !paged && (rows?.length ?? 0) > few || find !== "", selects = tools && shown.some((row) => row.actions.some((action) => action.singleRow !== true));
   const only = <T,>(cells: readonly T[]): T[] => cells.filter((_, n) => wanted(columns[n]?.[0] ?? ""));
-  const head = <>{selects && <td class="p2 choice"><span class="said">{words.sheet.selected}</span></td>}{only(columns.map(([heading, kind]) => paged ? <th class={kind ?? ""}>{heading}</th> : <Heading name={`${name}-sort`} column={heading} title={heading} kind={kind ?? ""} />))}<td /></>;
+  const head = <>{selects && <td class="p2 choice"><span class="said">{pageWords.sheet.selected}</span></td>}{only(columns.map(([heading, kind]) => paged ? <th class={kind ?? ""}>{heading}</th> : <Heading name={`${name}-sort`} column={heading} title={heading} kind={kind ?? ""} />))}<td /></>;
   const line = (row: (typeof shown)[number], n: number): VNode => (
     <tr key={row.id} aria-rowindex={n}>
-      {selects && <td class="p2"><input type="checkbox" class="check" aria-label={words.sheet.select(row.texts[0] ?? row.id)} checked={chosen.has(row.id)} onChange={() => toggle(row.id)} /></td>}
+      {selects && <td class="p2"><input type="checkbox" class="check" aria-label={pageWords.sheet.select(row.texts[0] ?? row.id)} checked={chosen.has(row.id)} onChange={() => toggle(row.id)} /></td>}
       {only(row.cells.map((cell, k) => <td class={columns[k]?.[1] ?? ""}>{cell}</td>))}
       <td class="num deeds">{actionsOf(row.actions, row.texts[0] ?? row.id)}</td>
     </tr>

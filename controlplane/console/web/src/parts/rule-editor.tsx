@@ -2,7 +2,7 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { hasPorts, isPeerID, parseRule, wideWarning, type ParsedRule } from "../data/rule-input.ts";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { net } from "../words/network.ts";
 import { ruleWords as w } from "../words/rule-editor.ts";
 import { confirm } from "./form.ts";
@@ -47,17 +47,17 @@ export function RuleEditor({ of, egress = false, shared, add }: Props): VNode {
     const wide = wideWarning(rule, rule.allows, egress);
     const others = shared?.() ?? "";
     if (wide === "" && others === "") return run();
-    confirm({ action: wide === "" ? words.reach.openShared : w.addWide, text: `${wide} ${others}`.trim(), run });
+    confirm({ action: wide === "" ? pageWords.reach.openShared : w.addWide, text: `${wide} ${others}`.trim(), run });
   });
 
   const field = (name: keyof Typed, label: string) => {
     const set = ({ currentTarget: { value } }: { currentTarget: { value: string } }): void => setTyped((now) => ({ ...now, [name]: value }));
     return { name, "aria-label": label, value: typed[name], onInput: set, onChange: set };
   };
-  const { protocols, portLabel } = words.reach;
+  const { protocols, portLabel } = pageWords.reach;
   const onInstance = of === "instance";
   const offered = onInstance ? { tcp: protocols.tcp, udp: protocols.udp } : protocols;
-  const peerLabel = { instance: words.reach.fromLabel, group: words.rules.who, acl: net.cidr }[of];
+  const peerLabel = { instance: pageWords.reach.fromLabel, group: pageWords.rules.who, acl: net.cidr }[of];
 
   return (
     <>
@@ -65,20 +65,20 @@ export function RuleEditor({ of, egress = false, shared, add }: Props): VNode {
         {of === "acl" && (
           <>
             <input class="input port" {...field("number", w.number)} required inputMode="numeric" placeholder={w.numberShort} />
-            <select class="input kind" {...field("action", `${words.rules.allow} or ${words.rules.deny}`)}>
-              <option value="allow">{words.rules.allow}</option>
-              <option value="deny">{words.rules.deny}</option>
+            <select class="input kind" {...field("action", `${pageWords.rules.allow} or ${pageWords.rules.deny}`)}>
+              <option value="allow">{pageWords.rules.allow}</option>
+              <option value="deny">{pageWords.rules.deny}</option>
             </select>
           </>
         )}
-        <select class="input kind" {...field("protocol", onInstance ? net.group.protocol : words.reach.protocol)}>
+        <select class="input kind" {...field("protocol", onInstance ? net.group.protocol : pageWords.reach.protocol)}>
           {Object.entries(offered).map(([value, name]) => <option key={value} value={value}>{name}</option>)}
-          {!onInstance && <option value="-1">{words.rules.every}</option>}
+          {!onInstance && <option value="-1">{pageWords.rules.every}</option>}
         </select>
         <input class="input kind" {...field("ports", portLabel)} required={hasPorts(typed.protocol)} placeholder={portLabel} title={net.group.ports} />
         <input class="input cidr" {...field("peer", peerLabel)} required title={peerLabel} onFocus={(e) => e.currentTarget.select()} />
-        {of === "group" && <input class="input cidr" {...field("note", words.rules.note)} maxLength={255} placeholder={words.rules.note} />}
-        <button class="btn" disabled={busy}>{onInstance ? words.reach.open : words.rules.add}</button>
+        {of === "group" && <input class="input cidr" {...field("note", pageWords.rules.note)} maxLength={255} placeholder={pageWords.rules.note} />}
+        <button class="btn" disabled={busy}>{onInstance ? pageWords.reach.open : pageWords.rules.add}</button>
       </form>
       <ErrorMessage of={error} />
     </>

@@ -1,7 +1,7 @@
 /** The helpers that make a table behave like a spreadsheet. */
 import { type VNode } from "preact";
 import { useState } from "preact/hooks";
-import { words } from "../words.ts";
+import { pageWords } from "../words/pages.ts";
 import { Tick } from "./parts.tsx";
 import { setQuery, useRoute } from "./route.ts";
 
@@ -23,7 +23,7 @@ export function useColumns(table: string, all: readonly string[], off: readonly 
   };
   return [(title) => !hidden.includes(title), (
     <details class="menu p2">
-      <summary class="copy">{words.sheet.columns}</summary>
+      <summary class="copy">{pageWords.sheet.columns}</summary>
       <div>{all.slice(1).map((title) => <Tick key={title} label={title} on={!hidden.includes(title)} set={() => toggle(title)} />)}</div>
     </details>
   )];

@@ -17,9 +17,6 @@ export type Group = (typeof mainGroups)[number] | (typeof rareGroups)[number];
 /** "teachers" includes the operator. A page for "anyone" needs no session, and has no frame. */
 export type Audience = "anyone" | "users" | "teachers" | "operator";
 
-/** The views that come with the first download. All others load when they are opened. */
-export type FirstView = "Home" | "Instances";
-
 /** The names in the braces of an address. */
 type Names<Address> = Address extends `${string}{${infer Name}}${infer Rest}`
   ? (Name extends `${infer Bare}:${string}` ? Bare : Name) | Names<Rest>
@@ -35,7 +32,8 @@ export interface Page<Address extends string = string> {
   /** Addresses that older links use. */
   readonly aliases?: readonly string[];
   readonly title: string;
-  readonly view: FirstView | (() => Promise<ComponentType<Readonly<Record<Names<Address>, string>>>>);
+  /** Home comes with the first download. All other views load when they are opened. */
+  readonly view: "Home" | (() => Promise<ComponentType<Readonly<Record<Names<Address>, string>>>>);
   /** The default is "users". */
   readonly audience?: Audience;
 

@@ -29,7 +29,7 @@ export const pages: readonly Page[] = [
     title: "Instances", addresses: ["/instances"], group: "Instances", phone: true, keys: "gi",
     keywords: "start stop reboot terminate delete vm guest console resize clone notes protection recovery", finds: ["instances"], command: "listing of instances",
     manual: "how-to/instances",
-    view: "Instances",
+    view: async () => (await import("../pages/instances.tsx")).Instances,
   }),
   page({
     title: "Instance",
@@ -55,7 +55,7 @@ export const pages: readonly Page[] = [
   }),
   page({
     title: "AMIs", addresses: ["/images"], group: "Instances",
-    keywords: "catalog import upload iso ova share", finds: ["images"], command: "DescribeImages",
+    keywords: "images catalog import upload iso ova share", finds: ["images"], command: "DescribeImages",
     manual: "how-to/images",
     view: async () => (await import("../pages/images.tsx")).Images,
   }),
@@ -93,7 +93,7 @@ export const pages: readonly Page[] = [
   pools,
   page({
     title: "Volumes", addresses: ["/storage"], group: "Storage", keys: "gv",
-    keywords: "ebs disk storage attach resize", finds: ["volumes"], command: "DescribeVolumes",
+    keywords: "elastic block store ebs disk storage attach resize", finds: ["volumes"], command: "DescribeVolumes",
     manual: "how-to/volumes",
     view: async () => (await import("../pages/volume-list.tsx")).VolumeList,
   }),
@@ -210,7 +210,7 @@ export const pages: readonly Page[] = [
   page({
     title: "Volume snapshots", addresses: ["/storage/snapshots"], aliases: ["/storage?volume-snapshots"],
     group: "Backups",
-    keywords: "ebs backup restore", finds: ["snapshots"], command: "DescribeSnapshots",
+    keywords: "elastic block store ebs backup restore", finds: ["snapshots"], command: "DescribeSnapshots",
     manual: "how-to/snapshots",
     view: async () => (await import("../pages/snapshot-lists.tsx")).VolumeSnapshots,
   }),
@@ -279,7 +279,7 @@ export const pages: readonly Page[] = [
   }),
   page({
     title: "Users", addresses: ["/access"], group: "Accounts",
-    keywords: "access keys policy check permissions", finds: ["users"], command: "ListUsers",
+    keywords: "iam access keys policy check permissions", finds: ["users"], command: "ListUsers",
     manual: "how-to/access",
     view: async () => (await import("../pages/access.tsx")).Users,
   }),
@@ -290,7 +290,7 @@ export const pages: readonly Page[] = [
   }),
   page({
     title: "Roles", addresses: ["/access/roles"], aliases: ["/access?roles"], group: "Accounts",
-    keywords: "access trust policy instance profile", finds: ["roles"], command: "ListRoles",
+    keywords: "iam access trust policy instance profile", finds: ["roles"], command: "ListRoles",
     manual: "how-to/access",
     view: async () => (await import("../pages/access.tsx")).Roles,
   }),

@@ -1,1 +1,0 @@
-import{a as t}from"/console/part-6QAPVCH3.js";import{b as o,d as r}from"/console/part-3QNRMZOU.js";import"/console/part-YII3YD7N.js";var n=o("event rule",t,e=>({...r(e.Name),more:e.Description??""}));export{n as eventRules};

@@ -1,1 +1,0 @@
-import{aa as e}from"/console/part-YII3YD7N.js";var t=(r,n={})=>e(r,"cloudtrail","CloudTrail_20131101.LookupEvents",{MaxResults:50,...n});export{t as a};

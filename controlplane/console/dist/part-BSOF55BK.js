@@ -1,1 +1,0 @@
-import{c as m,e as a}from"/console/part-A7G6435O.js";import{b as t,c as r,d as o}from"/console/part-3QNRMZOU.js";import"/console/part-YII3YD7N.js";var p=t("secret",a,e=>({...o(e.Name),more:`${e.Description??""} ${r(e.Tags)}`,to:m(e)}));export{p as secrets};

@@ -1,1 +1,0 @@
-import{d as m,h as i}from"/console/part-QJP4MP5T.js";import{b as s,c as t}from"/console/part-3QNRMZOU.js";import"/console/part-YII3YD7N.js";var l=s("file system",e=>i(e),e=>({id:e.FileSystemId,name:e.Name||e.FileSystemId,more:t(e.Tags),to:m(e)}));export{l as fileSystems};

@@ -1,1 +1,0 @@
-import{D as s,aa as o}from"/console/part-YII3YD7N.js";var a=async r=>(await o(r,"jobs","MicaJobs.ListJobs",{})).Jobs??[],g=(r,t)=>o(r,"jobs","MicaJobs.CancelJob",{JobId:t}),b=(r,t,e)=>o(r,"jobs","MicaJobs.StartResize",{InstanceId:t,InstanceType:e}).then(()=>!0,n=>{if(s(n,"UpgradeInProgress"))return!1;throw n});export{a,g as b,b as c};

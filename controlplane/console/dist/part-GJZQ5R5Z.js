@@ -1,1 +1,0 @@
-import{da as t,la as s,y as r}from"/console/part-YII3YD7N.js";var u=e=>r(e,[s().rest]),i=(e,o=!1)=>r(async()=>await e()??null,[s().rest],{keep:!0,pause:()=>o?5e3:null}),p=(e,o)=>r(()=>t(e,o),[e,String(o)],{delay:300});export{u as a,i as b,p as c};

@@ -1,1 +1,0 @@
-import{d as e}from"/console/part-5XHZWVAL.js";import{j as t,n as m}from"/console/part-NV6F7OQA.js";import{a as o}from"/console/part-PSLWW244.js";import{d as r}from"/console/part-YII3YD7N.js";function l({label:n,form:s}){let[,a,i]=m();return o(r,{children:[o(t,{of:a}),o("button",{class:"btn small",onClick:()=>i(async()=>e(await s())),children:[n,"…"]})]})}export{l as a};

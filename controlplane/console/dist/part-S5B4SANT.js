@@ -1,1 +1,0 @@
-import{ca as u,la as a,y as t}from"/console/part-YII3YD7N.js";function c(r,s=0){let e=a(),o=e.session?.operator===!0&&(e.loaded||e.failure!==null);return t(async()=>o?u("operator/backups/summary"):void 0,[o,s],{keep:!0,pause:()=>o?r*1e3:null})}export{c as a};

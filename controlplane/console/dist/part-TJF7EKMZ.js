@@ -1,1 +1,0 @@
-import{g as t}from"/console/part-NV6F7OQA.js";import{a}from"/console/part-PSLWW244.js";var h=({of:r,text:e})=>a("data",{class:"row share",value:r,children:[a(t,{share:Math.max(0,r)}),e??`${Math.floor(r*100)}%`]});export{h as a};

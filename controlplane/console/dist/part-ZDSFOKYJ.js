@@ -1,1 +1,0 @@
-import{a as i,b as m}from"/console/part-AT6CDOWO.js";import{b as s}from"/console/part-OBHBHSQG.js";import{a as d}from"/console/part-PSLWW244.js";function R(p,e,r){let t=`${p}-sort`,n=s().searchParams.get(t)??"",a=r.find(([o])=>o===n.replace(/^-/,""))?.[1];return[r.map(([o,,y=""])=>d(m,{name:t,column:o,title:o,kind:y},o)),a===void 0?e:i(e,a,n.startsWith("-"))]}export{R as a};
