@@ -19,7 +19,7 @@ type Migration struct {
 	Why      string `json:"why"`   // why that host was chosen
 	// Volumes are set instead of Epoch for a stopped instance. They are being copied.
 	Volumes []string `json:"volumes,omitempty"`
-	// Job follows the migration. It is empty in a preview, and during an upgrade from a release without such jobs.
+	// Job follows the migration. It is empty in a preview, for a suspended account, and during an upgrade from a release without such jobs.
 	Job string `json:"job,omitempty"`
 }
 

@@ -192,7 +192,7 @@ func (a *API) removeProblemTarget(r *http.Request, in operator.ProblemTarget) (a
 		if store.ProblemTargets.Get(tx, target) == nil {
 			return errNoProblemTarget
 		}
-		return store.ProblemTargets.Delete(tx, target)
+		return eventbus.RemoveProblemTarget(tx, target)
 	})
 }
 

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/monitor/problem"
+	"github.com/micacloud/mica/controlplane/services/kit/job"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -235,7 +236,7 @@ func cephProblems(v store.View, _ problem.Scope) []problem.Problem {
 func (a *API) operatorJobProblems(v store.View, _ problem.Scope) []problem.Problem {
 	latest := problem.Latest{}
 	for j := range store.JobsByAccount.All(v, a.Access.Account) {
-		if !j.OfOperator() || j.Active() {
+		if !j.OfOperator() || j.Active() || job.WasCanceled(j) {
 			continue
 		}
 

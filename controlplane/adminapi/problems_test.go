@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"github.com/micacloud/mica/controlplane/monitor/problem"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -84,6 +86,65 @@ func TestProblemsOfAHost(t *testing.T) {
 
 	c.powerOff("h1")
 	c.wantProblems(hostProblems)
+}
+
+func TestAStrayIsAProblemUntilItIsGone(t *testing.T) {
+	c := newTwoHosts(t, "")
+	stray := &model.Stray{ID: model.StrayID("h1", "i-9"), Host: "h1", Instance: "i-9"}
+	c.update(func(tx *store.Tx) error { return store.Strays.Put(tx, stray) })
+	c.wantProblems(hostProblems, "stray-guest: mica explain instance i-9")
+
+	c.update(func(tx *store.Tx) error { return store.Strays.Delete(tx, stray.ID) })
+	c.wantProblems(hostProblems)
+}
+
+func TestCephIsAProblemWhileItIsUnhealthy(t *testing.T) {
+	c := newTwoHosts(t, "")
+	report := func(health string) {
+		status := fmt.Appendf(nil, `{"ready": true, "health": %q}`, health)
+		c.update(func(tx *store.Tx) error { return store.Ceph.Put(tx, &model.Ceph{ID: model.CephID, Status: status}) })
+	}
+
+	report("HEALTH_WARN")
+	c.wantProblems(cephProblems, "ceph-unhealthy: mica storage ceph status")
+	report("HEALTH_OK")
+	c.wantProblems(cephProblems)
+}
+
+func TestALateReplicaIsAProblemUntilTheNextOne(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := newTwoHosts(t, "")
+		c.launch("i-1", "web", "h1", "", 512)
+		c.wantProblems(replicaProblems)
+
+		time.Sleep(time.Hour)
+		c.changeSnapshot("i-1", func(*model.Snapshot) {}) // a view's time may be that of the last update
+		c.wantProblems(replicaProblems, "replica-late: mica show i-1")
+
+		c.changeSnapshot("i-1", func(s *model.Snapshot) { s.Created = time.Now() })
+		c.wantProblems(replicaProblems)
+	})
+}
+
+func TestAFailedJobOfTheOperatorIsAProblem(t *testing.T) {
+	c := newTwoHosts(t, "")
+	c.Access.Account = "op"
+	ended := time.Now().Add(-time.Hour)
+	end := func(id string, state model.JobState, why string) {
+		ended = ended.Add(time.Minute)
+		j := &model.Job{ID: id, Owned: model.Owned{Account: "op"}, Kind: "maintenance", Subject: "h1", State: state, Error: why, Ended: ended}
+		c.update(func(tx *store.Tx) error { return store.Jobs.Put(tx, j) })
+	}
+
+	end("job-1", model.JobFailed, "h1: Drain: "+model.JobCanceled)
+	c.wantProblems(c.operatorJobProblems)
+
+	end("job-2", model.JobFailed, "the host did not return")
+	end("job-3", model.JobFailed, model.JobCanceled)
+	c.wantProblems(c.operatorJobProblems, "operator-job-failed: mica cluster job show job-2")
+
+	end("job-4", model.JobSucceeded, "")
+	c.wantProblems(c.operatorJobProblems)
 }
 
 // BenchmarkProblems has 10,000 instances without a copy on 200 hosts.

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/monitor/eventbus"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -50,6 +51,9 @@ func (p *RestorePlan) Apply(ctx context.Context, o RestoreOptions) error {
 		}
 	}
 	steps = append(steps, StopOperations(v)...)
+	if o.Trial {
+		steps = append(steps, removeProblemTargets)
+	}
 	steps = append(steps, func(tx *store.Tx) error { return p.notePlan(tx, o, whole) })
 	steps = append(steps, func(tx *store.Tx) error { return p.noteBuckets(tx, o.Trial) })
 	for some := range slices.Chunk(steps, 100) { // one update has a limited size
@@ -62,6 +66,16 @@ func (p *RestorePlan) Apply(ctx context.Context, o RestoreOptions) error {
 			return nil
 		})
 		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// removeProblemTargets keeps a trial from sending alerts that look like those of the original cloud.
+func removeProblemTargets(tx *store.Tx) error {
+	for _, t := range slices.Collect(store.ProblemTargets.List(tx)) {
+		if err := eventbus.RemoveProblemTarget(tx, t.Target); err != nil {
 			return err
 		}
 	}

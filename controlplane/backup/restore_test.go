@@ -157,8 +157,14 @@ func TestARestoredCloudLeavesALiveOneAlone(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			simulated(t, func(t *testing.T, c *cloud) {
 				c.addInstance(c.firstHost().ID)
+				c.change(func(tx *store.Tx) error {
+					return store.ProblemTargets.Put(tx, &model.ProblemTarget{Target: "https://hook.invalid/"})
+				})
 				b := c.on(Settings{Keep: 1})
 				n, _ := c.restored(c.source(), o)
+				if silent := store.ProblemTargets.Len(n.db.Stale()) == 0; silent != o.Trial {
+					t.Error("a restored cloud must keep the targets for problems, unless it is a trial")
+				}
 				c.pass(time.Second)
 				c.must(c.saveHourly(t.Context()))
 				c.stop()

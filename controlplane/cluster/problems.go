@@ -32,8 +32,10 @@ var (
 // Problems reports the servers that are down, and an unfinished upgrade. Only the leader knows them.
 func (u *Upgrader) Problems(store.View, problem.Scope) []problem.Problem {
 	upgrade := u.Look()
-	out := serverProblems(upgrade.Servers)
+	return append(serverProblems(upgrade.Servers), upgradeProblems(upgrade)...)
+}
 
+func upgradeProblems(upgrade Upgrade) (out []problem.Problem) {
 	switch {
 	case len(upgrade.Waits) > 0:
 		p := upgradeUnfinished.OfMachine("upgrade", "", "New features stay off, because "+strings.Join(upgrade.Waits, ", and ")+".")

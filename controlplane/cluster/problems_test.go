@@ -3,6 +3,10 @@ package cluster
 import (
 	"slices"
 	"testing"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/monitor/problem"
+	"github.com/micacloud/mica/controlplane/state/store"
 )
 
 func TestQuorumIsAtRiskOnlyWithoutSpareVoter(t *testing.T) {
@@ -16,5 +20,19 @@ func TestQuorumIsAtRiskOnlyWithoutSpareVoter(t *testing.T) {
 		if got := serverProblems(servers); len(got) != want {
 			t.Errorf("%d voters with one down have %+v", voters, got)
 		}
+	}
+}
+
+func TestAnUpgradeIsAProblemUntilItFinishes(t *testing.T) {
+	for schema, want := range map[int]problem.Severity{store.Schema - 1: problem.Warning, store.Schema: problem.Notice} {
+		u := Upgrade{Known: store.Schema, Servers: []Seen{{Schema: schema, Since: time.Now()}}}
+		u.await(store.NewMemory().Stale(), time.Hour)
+		if got := upgradeProblems(u); len(got) != 1 || got[0].Severity != want {
+			t.Errorf("with a server that knows schema %d, the problems are %+v", schema, got)
+		}
+	}
+
+	if got := upgradeProblems(Upgrade{InForce: store.Schema, Known: store.Schema}); len(got) > 0 {
+		t.Errorf("after the upgrade, the problems are %+v", got)
 	}
 }

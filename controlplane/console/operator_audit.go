@@ -6,6 +6,7 @@ import (
 	"io"
 	"maps"
 	"net/http"
+	"net/url"
 	"slices"
 	"strings"
 
@@ -123,6 +124,12 @@ func (c *Console) audit(who action.Identity, r *http.Request, body []byte, out *
 	if route.Pattern == advisoryRoute { // the data is large, and a URL may have a password
 		clear(fields)
 	}
+	if strings.HasPrefix(route.Pattern, "POST problems/targets") {
+		redactURL(fields, "target")
+	}
+	if strings.HasPrefix(route.Pattern, "POST imports") {
+		redactURL(fields, "address")
+	}
 	if len(ids) > 0 {
 		fields["id"] = strings.Join(ids, "/")
 	}
@@ -140,6 +147,22 @@ func (c *Console) audit(who action.Identity, r *http.Request, body []byte, out *
 		call.Code, call.Message = strings.ReplaceAll(http.StatusText(out.status), " ", ""), message
 	}
 	c.cfg.Audit(call)
+}
+
+// redactURL keeps only the scheme and the host of a field's URL. A webhook's path is its secret, and a refused address may have
+// a password. A mail address and a file's path stay.
+func redactURL(fields map[string]any, field string) {
+	for name, value := range fields {
+		text, _ := value.(string)
+		if !strings.EqualFold(name, field) || !strings.Contains(text, "/") || strings.HasPrefix(text, "/") { // the API ignores case too
+			continue
+		}
+
+		fields[name] = "(hidden)"
+		if u, err := url.Parse(text); err == nil && u.Host != "" {
+			fields[name] = u.Scheme + "://" + u.Host
+		}
+	}
 }
 
 // isPreview reports whether a request changes nothing. Only some routes read dry_run, so it must not hide the others.

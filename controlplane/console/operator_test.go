@@ -153,6 +153,9 @@ func TestOperatorChangesAreAudited(t *testing.T) {
 	for _, request := range [][3]string{
 		{"GET", "fleet"}, {"POST", "accounts?name=b", `{"name":"a","password":"mine"} x`}, {"POST", "hosts/missing/drain"}, {"POST", "hosts/h/start-drained"},
 		{"PUT", "backups/schedule", `{"place":"s3://key:secret@bucket"}`},
+		{"POST", "problems/targets", `{"target":"https://hook.invalid/secret?token=secret"}`},
+		{"POST", "problems/targets/test", `{"Target":"hook.invalid/secret"}`},
+		{"POST", "problems/targets/remove", `{"target":"ops@example.org"}`},
 	} {
 		r := httptest.NewRequestWithContext(t.Context(), request[0], "/console/operator/"+request[1], strings.NewReader(request[2]))
 		r.Header.Set("X-Mica-Console", "1")
@@ -171,6 +174,9 @@ func TestOperatorChangesAreAudited(t *testing.T) {
 root DrainHost {"id":"missing"} NotFound no such host
 root StartDrainedInstances {"id":"h"} NotFound The cluster's leader runs an older version of Mica that does not support this. Upgrade the remaining servers.
 root ScheduleBackups {"place":"(hidden)"} BadRequest The request with a bucket URL failed.
+root AddProblemTarget {"target":"https://hook.invalid"}
+root TestProblemTarget {"Target":"(hidden)"}
+root RemoveProblemTarget {"target":"ops@example.org"}
 root DrainHost {"dry_run":true,"id":"h","stop":"true"}`
 	if strings.Join(got, "\n") != want {
 		t.Errorf("recorded:\n%s\nwant:\n%s", strings.Join(got, "\n"), want)

@@ -123,3 +123,9 @@ func TestARemoteSourceNeedsAConfirmedKey(t *testing.T) {
 		t.Errorf("got %v", err)
 	}
 }
+
+func TestAMachineIsImportedOnlyOnce(t *testing.T) {
+	if all, err := (Request{Machines: []string{"web", "db", "web"}}).split(); err == nil {
+		t.Errorf("the runs are %+v", all)
+	}
+}

@@ -135,7 +135,11 @@ func (r Request) split() ([]Request, error) {
 	}
 
 	var all []Request
-	for _, name := range r.Machines {
+	for n, name := range r.Machines {
+		if slices.Contains(r.Machines[:n], name) { // two commands would send the same disks to one job
+			return nil, invalid("the request names the machine %q twice", apierr.Clip(name))
+		}
+
 		one := r
 		one.Machines = []string{name}
 		all = append(all, one)

@@ -20,7 +20,8 @@ func (s *serverProcess) connectProblems(api *adminapi.API) *announce.Announcer {
 		return nil
 	}
 	cloud := problem.Cloud{Operator: s.cfg.AccountID, SeveralRegions: len(s.cfg.Regions) > 1}
-	api.Problems = problem.NewBoard(cloud, s.log, append(api.ProblemSources(), servers)...)
+	sources := append(api.ProblemSources(), servers, announce.Undelivered(s.bus.LastError))
+	api.Problems = problem.NewBoard(cloud, s.log, sources...)
 	api.PostWebhook = s.newTargets().Post
 	s.metrics.MustRegister(gauge.Collector(s.problemGauges))
 

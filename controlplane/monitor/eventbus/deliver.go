@@ -180,7 +180,8 @@ func (b *Bus) settle(tx *store.Tx, d *model.Delivery, failed error) error {
 	next := *d
 	next.Tries++
 	_, t := target(tx, d)
-	if t == nil || errors.Is(failed, ErrFinal) || next.Tries > t.Retries || tx.Now().Sub(d.Made) > t.MaxAge {
+	hopeless := t == nil || errors.Is(failed, ErrFinal) || next.Tries > t.Retries || tx.Now().Sub(d.Made) > t.MaxAge
+	if hopeless && !showsBrokenTarget(tx, d) {
 		b.Log.Warn("event delivery failed "+
 			"permanently; dropping the event", "account", d.Account, "rule", d.Rule, "delivery", d.ID, "tries", next.Tries, "err", failed)
 		b.DB.failures.forget(d.ID)

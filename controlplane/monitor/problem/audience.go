@@ -60,18 +60,22 @@ func (c Cloud) forOperator(p Problem) Problem {
 	return p
 }
 
-var word = regexp.MustCompile(`[\pL\d]([\pL\d._-]*[\pL\d])?`)
+var (
+	word = regexp.MustCompile(`[\pL\d]([\pL\d._-]*[\pL\d])?`)
+	ipv6 = regexp.MustCompile(`[0-9a-f]+(::?[0-9a-f]+){1,7}`)
+)
 
 // forTenant removes what a problem says about hosts.
 func (c Cloud) forTenant(p Problem, isHost map[string]bool) Problem {
 	p.Cause = cmp.Or(p.kind.TenantCause, p.Cause)
 	if p.kind.QuotesHost {
-		p.Cause = word.ReplaceAllStringFunc(p.Cause, func(w string) string {
+		hide := func(w string) string {
 			if isHost[w] {
 				return "(a host)"
 			}
 			return w
-		})
+		}
+		p.Cause = word.ReplaceAllStringFunc(ipv6.ReplaceAllStringFunc(p.Cause, hide), hide)
 	}
 	return c.withRegion(p)
 }
@@ -84,6 +88,11 @@ func hostWords(r store.Reader) map[string]bool {
 		for _, address := range h.Addresses {
 			words[address.String()] = true
 		}
+	}
+
+	// The cause of a failure can outlive the host that it names.
+	for h := range store.RemovedHosts.List(r) {
+		words[h.ID], words[h.Name] = true, true
 	}
 	return words
 }

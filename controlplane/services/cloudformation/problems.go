@@ -21,7 +21,8 @@ var (
 // problems leaves out nested stacks, whose failures also fail their parents.
 func problems(v store.View, scope problem.Scope) (out []problem.Problem) {
 	for s := range store.StacksByOwner.Prefix(v, scope.Account) {
-		failed := s.Status.Failed() || s.Status == model.StackRolledBack || s.Status == model.StackReverted
+		canceled := s.Operation.Action == "CancelUpdateStack"
+		failed := s.Status.Failed() || s.Status == model.StackRolledBack || (s.Status == model.StackReverted && !canceled)
 		at := cmp.Or(s.Updated, s.Created)
 		if failed && s.Parent == "" && problem.Recent(v, at) {
 			cause := "Its status is " + string(s.Status) + ". " + s.Reason

@@ -95,7 +95,11 @@ func instanceProblems(v store.View, scope problem.Scope) (out []problem.Problem)
 
 		state := lifecycle.State(v, i)
 		if reason := model.StateReasonOf(i); state == model.StateStopped && isUnplannedStop(reason.Code) {
-			add(instanceStopped, ptr.Val(lifecycle.Boot(v, i)).LastChange, strings.TrimPrefix(reason.Message, reason.Code+": "))
+			// Only a start clears the reason. An owner who leaves the instance stopped has accepted the failure.
+			since := slices.MaxFunc([]time.Time{ptr.Val(lifecycle.Boot(v, i)).LastChange, i.DesiredAt}, time.Time.Compare)
+			if problem.Recent(v, since) {
+				add(instanceStopped, since, strings.TrimPrefix(reason.Message, reason.Code+": "))
+			}
 		}
 		if state != model.StateRunning {
 			continue

@@ -33,7 +33,7 @@ const troubledTries = 5
 func deliveryProblems(v store.View, scope problem.Scope) (out []problem.Problem) {
 	waiting, oldest := map[string]int{}, map[string]*model.Delivery{}
 	for d := range store.DeliveriesByAccount.Prefix(v, scope.Account) {
-		if d.Tries < troubledTries {
+		if d.Tries < troubledTries || eventbus.IsAnnouncement(d) { // package announce reports its own
 			continue
 		}
 

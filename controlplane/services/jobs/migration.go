@@ -37,12 +37,16 @@ var migrationJob = job.Define(migrationKind,
 )
 
 // FollowMigration starts the job for a migration that has begun in tx, and returns its ID. It returns "" during an upgrade from a
-// release without such jobs.
+// release without such jobs, and for a suspended account, whose jobs do not run.
 func FollowMigration(ctx context.Context, env *kit.Env, tx *store.Tx, m Migration) (string, error) {
 	if !tx.Knows(schema.MigrationJobs) {
 		return "", nil
 	}
 	i := store.Instances.Get(tx, m.Instance)
+	if store.Accounts.Get(tx, i.Account).Locked() {
+		return "", nil
+	}
+
 	c, err := env.ActFor(ctx, tx, i.Owned, model.Delegation{}, "operator")
 	if err != nil {
 		return "", err
@@ -61,6 +65,7 @@ func FollowMigration(ctx context.Context, env *kit.Env, tx *store.Tx, m Migratio
 }
 
 func (m *Migration) await(r *job.Run) (err error) {
+	r.Tx.MarkCleanup() // the account's quota of state must not turn a migration into a failure
 	if m.Epoch == 0 {
 		m.Failure, err = m.volumesOutcome(r)
 	} else {
@@ -72,11 +77,18 @@ func (m *Migration) await(r *job.Run) (err error) {
 // guestOutcome returns why a live migration has failed, or a job.Wait while it runs.
 func (m *Migration) guestOutcome(r store.Reader) (failure string, wait error) {
 	b := store.Boots.Get(r, model.BootID(m.Instance, m.Epoch))
+	i := store.Instances.Get(r, m.Instance)
+	shouldRun := i != nil && i.Effective() == model.WantRunning
+
 	switch {
+	case b == nil && !shouldRun:
+		return model.JobCanceled, nil
 	case b == nil:
-		return "the instance was deleted or restarted before the result was recorded", nil
+		return "the instance was restarted before the result was recorded", nil
 	case b.Move.Done:
 		return "", nil
+	case !b.Incoming() && b.Move.Cancel != "" && !shouldRun: // stopping the instance cancels its migration
+		return model.JobCanceled, nil
 	case !b.Incoming() && b.Move.Cancel != "":
 		return b.Move.Cancel, nil
 	case !b.Incoming():

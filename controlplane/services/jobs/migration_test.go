@@ -1,14 +1,17 @@
 package jobs_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
+	"github.com/micacloud/mica/controlplane/monitor/problem"
 	"github.com/micacloud/mica/controlplane/services/jobs"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/base/ptr"
 	"github.com/micacloud/mica/internal/test/require"
 )
 
@@ -56,6 +59,9 @@ func TestOnlyTheOperatorSeesWhyAMigrationFailed(t *testing.T) {
 	if len(all) != 1 || all[0].Error != cause || all[0].To != "host-2" {
 		t.Errorf("the operator sees %+v", all)
 	}
+	if !c.hasFailedMigration() {
+		t.Error("the failure is not a problem")
+	}
 }
 
 func TestTheOperatorCancelsAMigration(t *testing.T) {
@@ -68,4 +74,26 @@ func TestTheOperatorCancelsAMigration(t *testing.T) {
 
 	c.endDestination(epoch, "the source has closed the connection")
 	c.finish(id, model.JobCanceled, "running t3.small")
+	if c.hasFailedMigration() {
+		t.Error("a canceled migration is a problem")
+	}
+}
+
+func TestASuspendedAccountGetsNoJobThatWouldNeverEnd(t *testing.T) {
+	c := newCloud(t)
+	c.Update(func(tx *store.Tx) error {
+		id := store.Instances.Get(tx, c.instance).Account
+		account := ptr.Or(store.Accounts.Get(tx, id), model.Account{ID: id})
+		account.Suspension.Since = tx.Now()
+		return store.Accounts.Put(tx, &account)
+	})
+
+	if id, _ := c.migrate(); id != "" {
+		t.Errorf("the migration has the job %s", id)
+	}
+}
+
+func (c *cloud) hasFailedMigration() bool {
+	all := problem.Collect(c.DB.Stale(), problem.Scope{}, c.Env.Problems())
+	return slices.ContainsFunc(all, func(p problem.Problem) bool { return p.Kind == "migration-failed" })
 }

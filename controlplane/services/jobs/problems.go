@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"github.com/micacloud/mica/controlplane/monitor/problem"
+	"github.com/micacloud/mica/controlplane/services/kit/job"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -34,7 +35,7 @@ const migrationKind = "migration"
 func problems(v store.View, scope problem.Scope) []problem.Problem {
 	latest := problem.Latest{}
 	for j := range store.JobsByAccount.Prefix(v, scope.Account) {
-		if j.Active() || j.Kind == stackKind || j.OfOperator() {
+		if j.Active() || job.WasCanceled(j) || j.Kind == stackKind || j.OfOperator() {
 			continue
 		}
 

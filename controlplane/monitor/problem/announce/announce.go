@@ -3,10 +3,8 @@ package announce
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
@@ -155,13 +153,5 @@ func (a *Announcer) apply(tx *store.Tx, c changes) error {
 
 func (a *Announcer) queue(tx *store.Tx, target string, m Message) error {
 	m.describe(a.Console())
-	if address, isMail := strings.CutPrefix(target, model.MailTarget); isMail {
-		return eventbus.Mail(tx, a.Owner, address, eventbus.Message{Subject: m.Subject, Message: m.Text}, false)
-	}
-
-	document, err := json.Marshal(m)
-	if err != nil {
-		return err
-	}
-	return eventbus.Post(tx, a.Owner, target, document)
+	return eventbus.Announce(tx, a.Owner, target, eventbus.Message{Subject: m.Subject, Message: m.Text}, m)
 }

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"net/url"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -306,6 +307,11 @@ func (e *Engine) Cancel(tx *store.Tx, j *model.Job) error {
 		return apierr.New("ConflictException", "The job %s cannot be canceled in its step %q.", j.ID, e.step(j, n).Title)
 	}
 	return save(tx, next)
+}
+
+// WasCanceled reports whether a job has ended at somebody's request, with all its steps undone. Its state is JobFailed.
+func WasCanceled(j *model.Job) bool {
+	return j.State == model.JobFailed && strings.HasSuffix(j.Error, model.JobCanceled)
 }
 
 func clone(j *model.Job) *model.Job {

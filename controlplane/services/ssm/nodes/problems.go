@@ -85,7 +85,8 @@ func associationProblems(v store.View, scope problem.Scope) (out []problem.Probl
 		name := cmp.Or(a.Name, a.Document)
 		failed := 0
 		for result := range store.AssociationResultsByAssociation.All(v, a.ID) {
-			if associationStatus(result.Status) == "Failed" && problem.Recent(v, result.At) {
+			hasFailed := associationStatus(result.Status) == "Failed" && result.Status != model.RunCancelled
+			if hasFailed && problem.Recent(v, result.At) {
 				failed++
 			}
 		}
