@@ -19,6 +19,7 @@ const (
 	telemetry   = "samples and log events, which have the times of their sources"
 	objectTimes = "S3 objects, whose times are in the engines' processes and in other stores"
 	clockSource = "the source of the cloud's time"
+	localFiles  = "records in one server's own files, which no other machine reads"
 	testHelper  = "a helper of tests"
 )
 
@@ -57,6 +58,7 @@ var machineClock = map[string]string{
 	"services/logs/quota.go":                stopwatch,
 	"services/ssm/nodes/relay.go":           stopwatch,
 	"tenancy/billing/ledger/loop.go":        stopwatch,
+	"importrun/service.go":                  localFiles,
 	"api/auth/verify.go":                    signatures,
 	"console/console.go":                    signatures,
 	"services/instanceconnect/signer.go":    signatures,

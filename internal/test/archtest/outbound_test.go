@@ -28,6 +28,7 @@ var ownConnections = map[string]string{
 	"controlplane/monitor/telemetry/remote.go":         "the operator's --remote-write",
 	"controlplane/objects/engine/external.go":          "the operator's --buckets",
 	"controlplane/services/inspector/osv/feed.go":      "the operator's advisory feeds",
+	"controlplane/importrun/ssh.go":                    "the source of an import, which only an operator with machine access chooses",
 	"controlplane/objects/process.go":                  "the object engine's socket",
 	"controlplane/tenancy/sso/provider.go":             "the provider that root on a server has set",
 	"cmd/mica/daemon/agent_process.go":                 "the agent socket",
