@@ -64,6 +64,20 @@ func TestOnlyTheOperatorSeesWhyAMigrationFailed(t *testing.T) {
 	}
 }
 
+func TestAFailedMigrationWithoutAJobIsAProblem(t *testing.T) {
+	c := newCloud(t)
+	id, epoch := c.migrate()
+	c.Update(func(tx *store.Tx) error { return store.Jobs.Delete(tx, id) })
+	if c.hasFailedMigration() {
+		t.Error("a running migration is a problem")
+	}
+
+	c.endDestination(epoch, "host-2 refused the connection")
+	if !c.hasFailedMigration() {
+		t.Error("the failure is not a problem")
+	}
+}
+
 func TestTheOperatorCancelsAMigration(t *testing.T) {
 	c := newCloud(t)
 	id, epoch := c.migrate()

@@ -2,6 +2,7 @@ package jobs
 
 import (
 	"cmp"
+	"strings"
 
 	"github.com/micacloud/mica/controlplane/monitor/problem"
 	"github.com/micacloud/mica/controlplane/services/kit/job"
@@ -51,5 +52,23 @@ func problems(v store.View, scope problem.Scope) []problem.Problem {
 			latest.Failed(work, j.Ended, migrationFailed.Of(i.Owned, i.ID, i.Tags["Name"], errorForOperator(j)))
 		}
 	}
+	addUnfollowedMigrations(v, scope, latest)
 	return latest.Problems(v)
+}
+
+// addUnfollowedMigrations adds the failed migrations that have no job, such as those of a drain or of rebalancing.
+// Such a failure ends when the instance migrates or starts again.
+func addUnfollowedMigrations(v store.View, scope problem.Scope, latest problem.Latest) {
+	for i := range store.InstancesByAccount.Prefix(v, scope.Account) {
+		if i.LastEpoch <= i.Epoch || i.Effective() != model.WantRunning {
+			continue
+		}
+		b := store.Boots.Get(v, model.BootID(i.ID, i.LastEpoch))
+		if b == nil || !b.Migrating() || b.Cause != model.EndFailed || b.Move.Cancel != "" {
+			continue
+		}
+
+		cause := strings.TrimPrefix(b.Reason.Message, "Server.MigrationFailed: ")
+		latest.Failed(store.Key(i.Account, migrationKind, i.ID), b.LastChange, migrationFailed.Of(i.Owned, i.ID, i.Tags["Name"], cause))
+	}
 }

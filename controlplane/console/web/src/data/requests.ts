@@ -2,7 +2,7 @@
 import type { SentRequest } from "./types.gen.ts";
 
 /** Other routes, such as the sign-in, the previews and the polling of the fleet, have no command. */
-const hasCommand = /^(?!operator\/fleet)(api|s3|operator|instance-snapshots|rollback|clone|upload)\//;
+const hasCommand = /^(?!operator\/fleet)(api|s3|operator|instance-snapshots|rollback|clone|upload|problems)[/?]/;
 
 /** Returns the action of a request that names one. Some REST services have it as the first segment of the path. */
 const actionOf = (r: SentRequest): string | undefined =>
