@@ -62,7 +62,7 @@ func (o *owner) drainHost() {
 	host := askAdmin[adminapi.HostView](o, "/v1/hosts/"+web.Host).Name
 	o.open("Hosts")
 	o.ClickInRow(host, host)
-	o.Sees("The latest other copy of this instance")
+	o.Sees("its copy cannot be read without the state") // the simulated hosts share the only server's machine
 	o.Inspect("page host with data")
 	o.open("Hosts")
 	o.ClickInRow(host, "Drain…")

@@ -228,7 +228,7 @@ func (s *schoolTerm) useUpBudget() {
 	s.seesInRow("0 of 1")
 	s.Inspect("page class")
 	s.open("Home")
-	s.Sees(termAccount + " has used up the budget")
+	s.Sees("The budget of account " + termAccount + " is used up")
 	s.open("Classes")
 	s.Click(termClass)
 }
