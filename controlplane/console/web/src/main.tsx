@@ -7,6 +7,7 @@ import "./components.css";
 import "./frame.css";
 import "./layout.css";
 import "./pages.css";
+import "./styles/sections.css";
 import "./styles/classes.css";
 import "./styles/help.css";
 import "./styles/hosts.css";

@@ -1,4 +1,5 @@
 /** The cloud's backups: their health, schedule and history. For the operator. */
+import { Archive, Clock, ShieldCheck } from "lucide";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { json } from "../data/api.ts";
@@ -9,6 +10,8 @@ import type { Backup, BackupStatus, BackupVerified } from "../data/types.gen.ts"
 import { copyForm, endCopyForm, scheduleForm, turnOffForm } from "../forms/backups.tsx";
 import { When } from "../parts/cells.tsx";
 import { openForm } from "../parts/form.ts";
+import { Icon } from "../parts/icon.tsx";
+import { Facts, Loading, Tile } from "../parts/layout.tsx";
 import { MachineAccessNotice, hasMachineAccess, openMachineForm } from "../parts/machine-access.tsx";
 import { Condition } from "../parts/mark.tsx";
 import { Menu } from "../parts/menu.tsx";
@@ -40,18 +43,28 @@ function Health({ of, stale }: { of: BackupStatus; stale: boolean }): VNode {
   return of.last_good === undefined ? <Condition is="pending">{w.health.first}</Condition> : <Condition is="running">{w.health.good}</Condition>;
 }
 
-function Facts({ of }: { of: BackupStatus }): VNode {
-  const last = of.last_good === undefined ? null : new Date(of.last_good), note = w.access[of.access ?? ""];
+function Figures({ of }: { of: BackupStatus }): VNode {
+  const last = of.last_good === undefined ? null : new Date(of.last_good);
+  const next = !of.enabled || of.next === undefined ? null : new Date(of.next);
+  const paused = next === null ? undefined : w.access[of.access ?? ""];
+  const complete = (of.records ?? []).filter((b) => b.state === "complete").length;
+
   return (
-    <dl class="facts">
-      <dt>{w.facts.place}</dt><dd><code>{of.place}</code></dd>
-      <dt>{w.facts.schedule}</dt><dd>{w.schedule(of.hours, of.at, of.keep)}</dd>
-      <dt>{w.facts.last}</dt><dd>{last === null ? w.noneYet : <time title={moment(last)}>{w.ago(since(last))}</time>}</dd>
-      <dt>{w.facts.next}</dt><dd>{!of.enabled || of.next === undefined ? w.noneYet : note ?? moment(new Date(of.next))}</dd>
-      {of.copy !== undefined && <><dt>{w.facts.copy}</dt><dd><code>{of.copy.place}</code></dd></>}
-    </dl>
+    <div class="tiles">
+      <Tile title={w.facts.last} icon={ShieldCheck} value={last === null ? w.noneYet : w.ago(since(last))} note={last && dateTime(last)} />
+      <Tile title={w.facts.next} icon={Clock} value={next === null || paused !== undefined ? w.noneYet : dateTime(next)} note={paused} />
+      <Tile title={w.facts.complete} icon={Archive} value={count(complete)} note={w.keeps(of.keep)} />
+    </div>
   );
 }
+
+const Settings = ({ of }: { of: BackupStatus }): VNode => (
+  <Facts of={[
+    [w.facts.place, <code>{of.place}</code>],
+    [w.facts.schedule, w.schedule(of.hours, of.at, of.keep)],
+    of.copy !== undefined && [w.facts.copy, <code>{of.copy.place}</code>],
+  ]} />
+);
 
 function Line({ b, busy, run }: { b: Backup; busy: boolean; run: Run }): VNode {
   const open = b.state === "running" || b.state === "recording", holdsData = ["complete", "incomplete", "damaged"].includes(b.state);
@@ -120,10 +133,11 @@ function Configured({ state, failure }: { state: BackupStatus; failure: unknown 
         <ErrorMessage of={failure} />
         {state.problems?.map((problem) => <p key={problem} class="notice bad">{problem.replace(/^the /, "The ")}</p>)}
         {state.upgrading === true && <p class="notice warn">{w.upgrading}</p>}
-        <Facts of={state} />
+        <Figures of={state} />
         <p role="status" class={status === "" ? "said" : "notice"}>{status}</p>
         <ErrorMessage of={error} />
       </div>
+      <Settings of={state} />
       <History all={state.records ?? []} busy={busy} run={run} />
       <Part title={w.whole}><p>{w.wholeText}</p><Command text={sh`mica backup restore ${state.place ?? ""} --key @backup.key --up`} /></Part>
     </>
@@ -138,9 +152,10 @@ export function Backups(): VNode {
     <>
       <div class="head"><h1>{w.title}</h1></div>
       <ErrorMessage of={failure} />
+      {state === undefined && failure === null && <Loading />}
       {state !== undefined && (
-        <div class="empty">
-          <h2>{w.never}</h2><p>{w.about}</p>
+        <div class="nothing">
+          <Icon of={Archive} /><h2>{w.never}</h2><p>{w.about}</p>
           <button class="btn main" onClick={() => openSchedule(state)}>{w.turnOn}…</button>
         </div>
       )}

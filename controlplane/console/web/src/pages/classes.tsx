@@ -19,6 +19,7 @@ import { Loading, Tabs } from "../parts/layout.tsx";
 import { List, formAction, type Action, type Row } from "../parts/list.tsx";
 import { Menu, type MenuItem } from "../parts/menu.tsx";
 import { ErrorMessage, useWork } from "../parts/parts.tsx";
+import { Status } from "../parts/status.tsx";
 import { count, words } from "../words.ts";
 import { classWords as w } from "../words/classes.ts";
 import { teacherWords } from "../words/teachers.ts";
@@ -32,7 +33,7 @@ const studentColumns = [
 ] as const;
 
 const classRow = (c: Class): Row =>
-  ({ id: c.name, cells: [<Link to={classLink(c.name)} name={c.name} />, c.state, count(c.size), lastDayOf(c), budgetOf(c)], actions: [] });
+  ({ id: c.name, cells: [<Link to={classLink(c.name)} name={c.name} />, <Status is={c.state} />, count(c.size), lastDayOf(c), budgetOf(c)], actions: [] });
 
 function budgetUse({ budget: b }: Student): VNode | string {
   if (b === undefined || b.state === "inactive") return "";
@@ -59,7 +60,7 @@ function studentRow(c: Class, s: Student, progress: CourseProgress | undefined):
     id: [s.account, s.email, s.student_id].join(" "), // the filter searches it
     cells: [
       <div class="student"><bdi>{s.name || s.email}</bdi> <span class="faint">{s.account_name}</span></div>,
-      <span title={s.problem}>{s.state}</span>,
+      <span title={s.problem}><Status is={s.state} /></span>,
       isOperator() ? <Link to={fleetLink({ account: s.account })} name={running} /> : running,
       `${count(s.volume_gib)} GiB`,
       money(s.spent, c.currency),
@@ -88,16 +89,16 @@ function Actions({ of: c }: { of: Class }): VNode {
   return (
     <span class="push row wrap">
       <ErrorMessage of={error} />
-      {active && <button class="btn main" onClick={() => openForm(importForm(c.name))}>{w.import}…</button>}
-      {isOperator() && <button class="btn" onClick={() => openForm(inviteTeacherForm(c.name))}>{teacherWords.invite}…</button>}
-      <button class="btn" onClick={() => openForm(settingsForm(c, isOperator()))}>{w.change}…</button>
       <Menu label={words.actionsOf(c.name)} text={w.menu} items={[
+        opens(w.change, () => settingsForm(c, isOperator())),
+        isOperator() && opens(teacherWords.invite, () => inviteTeacherForm(c.name)),
         active && opens(w.links, () => linksForm(c.name)),
         download(w.export, "usage", classUsage),
         download(w.exportProgress, "progress", classProgress),
         opens(w.stop, () => stopForm(c.name), true),
         isOperator() && opens(w.delete, () => deleteForm(c.name), true),
       ]} />
+      {active && <button class="btn main" onClick={() => openForm(importForm(c.name))}>{w.import}…</button>}
     </span>
   );
 }

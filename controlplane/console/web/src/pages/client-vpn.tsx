@@ -12,9 +12,11 @@ import { Id, Link, When } from "../parts/cells.tsx";
 import { openForm } from "../parts/form.ts";
 import { Head } from "../parts/head.tsx";
 import { List, formAction, type Action, type Row } from "../parts/list.tsx";
+import { Menu } from "../parts/menu.tsx";
 import { ErrorMessage, useWork } from "../parts/parts.tsx";
 import { resourceRows } from "../parts/resource-rows.ts";
 import { Status } from "../parts/status.tsx";
+import { words } from "../words.ts";
 import { vpn as w } from "../words/client-vpn.ts";
 import { net } from "../words/network.ts";
 import { pageWords } from "../words/pages.ts";
@@ -90,12 +92,14 @@ export function ClientVpn({ id }: { id: string }): VNode {
       <Head title={e.label}>
         <span class="quiet">{addressOf(e)}</span>
         {e.label !== id && <Id of={id} />}
+        <span class="push row wrap">
+          <Menu label={words.actionsOf(e.label)} text={pageWords.actions} items={[
+            { name: `${w.edit}…`, run: () => openForm(editEndpointForm(e)) },
+            { name: `${w.revocations}…`, run: () => openForm(revocationsForm(e)) },
+          ]} />
+          <button class="btn main" title={w.downloadHelp} onClick={() => run(download)}>{w.download}</button>
+        </span>
       </Head>
-      <div class="row wrap">
-        <button class="btn small" title={w.downloadHelp} onClick={() => run(download)}>{w.download}</button>
-        <button class="btn small" onClick={() => openForm(editEndpointForm(e))}>{w.edit}…</button>
-        <button class="btn small" onClick={() => openForm(revocationsForm(e))}>{w.revocations}…</button>
-      </div>
       <ErrorMessage of={error} />
       <List
         global polled title={w.connection.title} none={w.connection.none} load={() => connectionRows(e)}

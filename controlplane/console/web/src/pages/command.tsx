@@ -56,7 +56,7 @@ export function ManagedInstancePage({ region, id }: { region: string; id: string
   const row = (name: string, ...rest: string[]) => ({ id: [name, ...rest].join(" "), cells: [<Called name={name} id="" />, ...rest], actions: [] });
   return (
     <>
-      <div class="head"><h1>{instance(id)}</h1><FormButton label={w.command.run} form={() => runShell(region, id)} /></div>
+      <div class="head"><h1>{instance(id)}</h1><FormButton main label={w.command.run} form={() => runShell(region, id)} /></div>
       <List global title={w.managed.updates} none={w.managed.noPatches} columns={[[w.name], [w.status]]}
         more={<FormButton label={w.managed.patch} form={() => runDocument(region, "AWS-RunPatchBaseline", id)} />}
         load={async () => (await patches()).map((p) => row(p.Title, p.State))} />

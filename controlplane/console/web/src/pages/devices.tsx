@@ -1,4 +1,5 @@
 /** Host devices on the hosts page, in the launch form and in an instance's details. */
+import { Gpu } from "lucide";
 import type { VNode } from "preact";
 import { cloud, useCloud, type Instance } from "../data/cloud.ts";
 import { changeDevice, devicesInTags, grantedDevices, listInventory } from "../data/devices.ts";
@@ -8,6 +9,7 @@ import type { Device } from "../data/types.gen.ts";
 import { addDeviceForm, instanceDevicesForm, removeDeviceForm, wipedForm } from "../forms/devices.ts";
 import { FormButton } from "../parts/form-button.tsx";
 import { openForm } from "../parts/form.ts";
+import { Loading, Nothing } from "../parts/layout.tsx";
 import { Condition, Mark } from "../parts/mark.tsx";
 import { Part, ErrorMessage, Tick, useWork } from "../parts/parts.tsx";
 import { useSorted } from "../parts/sorted.tsx";
@@ -56,9 +58,10 @@ export function Inventory({ host }: { host?: string }): VNode {
     [c.device, (d) => d.description], [c.host, (d) => d.host_name, "p2"], [c.class, (d) => d.class], [c.state, (d) => d.state], [c.user, userOf, "p3"],
   ]);
   return (
-    <Part title={w.title} main={host === undefined} more={<span class="push"><FormButton label={w.add.action} form={addDeviceForm} /></span>}>
+    <Part title={w.title} main={host === undefined} more={<span class="push"><FormButton main={host === undefined} label={w.add.action} form={addDeviceForm} /></span>}>
       <ErrorMessage of={failure} />
-      {devices?.length === 0 && <p class="quiet">{w.none}</p>}
+      {devices === undefined && failure === null && <Loading />}
+      {devices?.length === 0 && (host === undefined ? <Nothing icon={Gpu} text={w.none} /> : <p class="quiet">{w.none}</p>)}
       {devices !== undefined && devices.length > 0 && (
         <table class="table devices">
           <thead><tr>{headings}<td /></tr></thead>

@@ -8,10 +8,11 @@ import { addMountTarget, createFileSystem, editGroups, growFileSystem } from "..
 import { setTagForm } from "../forms/tags.ts";
 import { useResource } from "../parts/answer.ts";
 import { Id, Link, Size } from "../parts/cells.tsx";
-import { FormButton } from "../parts/form-button.tsx";
 import { Head } from "../parts/head.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
+import { PageActions } from "../parts/page-actions.tsx";
 import { Command, ErrorMessage } from "../parts/parts.tsx";
+import { Status } from "../parts/status.tsx";
 import { pageWords } from "../words/pages.ts";
 import { fileWords as w } from "../words/file-systems.ts";
 import { bytes } from "../words/sizes.ts";
@@ -21,7 +22,8 @@ function fileSystemRow(f: FileSystem): Row {
   const id = f.FileSystemId, name = f.Name || id;
   const run = (): Promise<unknown> => efs(regionOf(f), "DELETE", `file-systems/${id}`);
   return {
-    id, cells: [<Link to={pageOf(f)} name={name} />, <Id of={id} />, <Size of={f.SizeInBytes.Value} />, sizeOf(f), f.LifeCycleState, String(f.NumberOfMountTargets)],
+    id, cells: [<Link to={pageOf(f)} name={name} />, <Id of={id} />, <Size of={f.SizeInBytes.Value} />, sizeOf(f),
+      <Status is={f.LifeCycleState} />, String(f.NumberOfMountTargets)],
     actions: [formAction(w.grow, () => growFileSystem(f)), { name: pageWords.lists.delete, sure: w.goes(name), run }],
   };
 }
@@ -35,7 +37,7 @@ function targetRow(region: string, t: MountTarget): Row {
   const id = t.MountTargetId;
   const run = (): Promise<unknown> => deleteMountTarget(region, t);
   return {
-    id, cells: [t.IpAddress, t.AvailabilityZoneName, <Id of={t.SubnetId} />, t.LifeCycleState],
+    id, cells: [t.IpAddress, t.AvailabilityZoneName, <Id of={t.SubnetId} />, <Status is={t.LifeCycleState} />],
     actions: [formAction(w.editGroups, () => editGroups(region, t)), { name: pageWords.lists.delete, sure: w.targetGoes(t.IpAddress), run }],
   };
 }
@@ -45,21 +47,24 @@ export function FileSystemPage({ region, id }: { region: string; id: string }): 
   if (f === undefined || f === null) return <><ErrorMessage of={failure} />{f === null && <p class="quiet">{w.missing}</p>}</>;
   return (
     <>
-      <Head title={f.Name || f.FileSystemId} />
+      <Head title={f.Name || f.FileSystemId}>
+        <PageActions of={f.Name || f.FileSystemId} actions={[
+          { label: w.grow, form: () => growFileSystem(f) },
+          { label: tagWords.set, form: () => setTagForm(asTagged(f)) },
+        ]} />
+      </Head>
       <dl class="facts">
         <dt>ID</dt><dd>{f.FileSystemId}</dd>
-        <dt>{w.state}</dt><dd>{f.LifeCycleState}</dd>
+        <dt>{w.state}</dt><dd><Status is={f.LifeCycleState} /></dd>
         <dt>{w.used}</dt><dd>{bytes(f.SizeInBytes.Value)}</dd>
         <dt>{w.size}</dt><dd>{sizeOf(f)}</dd>
         <dt>{w.key}</dt><dd>{f.KmsKeyId ?? w.unencrypted}</dd>
         <dt>{w.tags}</dt><dd>{f.Tags.map((t) => `${t.Key}=${t.Value}`).join(", ")}</dd>
       </dl>
-      <div class="row wrap">
-        <FormButton label={w.grow} form={() => growFileSystem(f)} />
-        <FormButton label={tagWords.set} form={() => setTagForm(asTagged(f))} />
+      <div class="stack">
+        <p>{w.mount}</p>
+        <Command text={sh`sudo mount -t nfs4 -o nfsvers=4.1,noresvport ${f.FileSystemId}.efs.${regionOf(f)}.amazonaws.com:/ /mnt`} />
       </div>
-      <p>{w.mount}</p>
-      <Command text={sh`sudo mount -t nfs4 -o nfsvers=4.1,noresvport ${f.FileSystemId}.efs.${regionOf(f)}.amazonaws.com:/ /mnt`} />
       <List global title={w.targets} none={w.noTargets} create={[addMountTarget(f)]} load={async () => (await mountTargets(f)).map((t) => targetRow(region, t))}
         columns={[[w.address], [w.zone, "p2"], [w.subnet, "p3"], [w.state]]} />
     </>

@@ -13,6 +13,7 @@ import { Called, Link, When, instance } from "../parts/cells.tsx";
 import { FormButton } from "../parts/form-button.tsx";
 import { Head } from "../parts/head.tsx";
 import { List, type Row } from "../parts/list.tsx";
+import { PageActions } from "../parts/page-actions.tsx";
 import { ErrorMessage, Part } from "../parts/parts.tsx";
 import { dateTime, moment } from "../words.ts";
 import { pageWords } from "../words/pages.ts";
@@ -108,7 +109,10 @@ export function ImagePipelinePage({ region, name }: Texts<"region" | "name">): V
   return (
     <>
       <Head title={p.name}>
-        <FormButton label={w.pipeline.run} form={() => runPipeline(p)} /><FormButton label={w.pipeline.reschedule} form={() => editSchedule(p)} />
+        <PageActions of={p.name} actions={[
+          { label: w.pipeline.run, form: () => runPipeline(p) },
+          { label: w.pipeline.reschedule, form: () => editSchedule(p) },
+        ]} />
       </Head>
       <ErrorMessage of={failure} />
       <p class="quiet">{scheduleOf(p)}. {w.pipeline.next}: {nextBuild(p)}</p>

@@ -8,6 +8,7 @@ import { shareImage } from "../forms/organization.ts";
 import { Called, Id, When } from "../parts/cells.tsx";
 import { List, formAction, type Action, type Row } from "../parts/list.tsx";
 import { go } from "../parts/route.ts";
+import { Status } from "../parts/status.tsx";
 import { imageWords as w } from "../words/images.ts";
 import { organizationWords } from "../words/organization.ts";
 import { Imports } from "./image-imports.tsx";
@@ -37,7 +38,8 @@ function rowOf(region: string, image: Node): Row {
     cells: [
       <Called name={image.text("name")} id={id} />, <Id of={id} />, <data value={isoGiB === "" ? gib : Number(isoGiB)}>{isoGiB === "" ? `${gib} GiB` : w.isoSize(isoGiB)}</data>,
       image.tags()["mica:login-user"] ?? <span class="faint">{w.unknownUser}</span>,
-      access, image.text("architecture"), image.text("bootMode") || "BIOS", image.text("imageState"), <When at={image.time("creationDate")} />,
+      access, image.text("architecture"), image.text("bootMode") || "BIOS",
+      <Status is={image.text("imageState")} />, <When at={image.time("creationDate")} />,
     ],
     actions: actionsOf(region, image),
   };

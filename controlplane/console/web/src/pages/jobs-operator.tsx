@@ -32,7 +32,10 @@ function accountRow(j: AnyAccountJob): Row {
   const cancel = { name: w.cancel, sure: w.cancels(title), run: () => json(`operator/account-jobs/${j.id}/cancel`, "POST") };
   return {
     id: j.id,
-    cells: [<>{title}{route}</>, stateCell(j), subjectCell(j), accountName(j.account), j.started_by.replace(/.*[:/]/, ""), <When at={new Date(j.created)} />],
+    cells: [
+      <>{title}{route}</>, stateCell(j), subjectCell(j), <Link to={`/accounts/${j.account}`} name={accountName(j.account)} />,
+      j.started_by.replace(/.*[:/]/, ""), <When at={new Date(j.created)} />,
+    ],
     actions: j.cancelable === true ? [cancel] : [],
   };
 }

@@ -131,7 +131,7 @@ export function MaintenanceWindowPage({ region, id }: { region: string; id: stri
 
   return (
     <>
-      <Head title={m.Name}><FormButton label={w.edit} form={() => editWindow(region, m)} /></Head>
+      <Head title={m.Name}><FormButton main label={w.edit} form={() => editWindow(region, m)} /></Head>
       <ErrorMessage of={failure} />
       <p class="quiet">{scheduleOf(m)}. {w.next}: {nextRun(m)}</p>
       <List global title={w.task.title} none={w.task.none} load={() => taskRows(region, id)} create={[addTask(region, id)]}

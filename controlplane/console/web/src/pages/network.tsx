@@ -5,6 +5,7 @@ import { byNeed, condition, useCloud, type Instance } from "../data/cloud.ts";
 import { networksOf, type Subnet, type Vpc, type Way } from "../data/network.ts";
 import type { Way as PacketWay } from "../data/packet.ts";
 import { Head } from "../parts/head.tsx";
+import { Loading } from "../parts/layout.tsx";
 import { Mark, Named } from "../parts/mark.tsx";
 import { ErrorMessage, useWork } from "../parts/parts.tsx";
 import { useRoute } from "../parts/route.ts";
@@ -17,7 +18,7 @@ const w = pageWords.network;
 /** Up to this many route targets of a VPC are drawn as lines. The rest are listed as text. */
 const lines = 4;
 /** The maximum numbers of a subnet's instances that are shown by name, and that get their own square. */
-const written = 6, squares = 200;
+const written = 30, squares = 200;
 
 export function NetworkMap(): VNode {
   const c = useCloud();
@@ -41,7 +42,8 @@ export function NetworkMap(): VNode {
       <Head>{vpcs !== null && <span class="quiet">{sum}</span>}</Head>
       <ErrorMessage of={error} />
       <div class="net">
-        {vpcs !== null && (all.length === 0 ? <p class="quiet">{w.none}</p> : <table class="map"><caption class="said">{w.caption}</caption>{all.map((v) => <Part key={v.id} v={v} inside={inside} wide={Math.min(lines, Math.max(...all.map((x) => x.ways.length)))} from={from} to={to} way={way} />)}</table>)}
+        {vpcs === null && <div>{error === null && <Loading />}</div>}
+        {vpcs !== null && (all.length === 0 ? <p class="nothing">{w.none}</p> : <table class="map"><caption class="said">{w.caption}</caption>{all.map((v) => <Part key={v.id} v={v} inside={inside} wide={Math.min(lines, Math.max(...all.map((x) => x.ways.length)))} from={from} to={to} way={way} />)}</table>)}
         <aside class="path" aria-label={w.question}><h2>{w.question}</h2><Packet changes={c.rest} onWay={setWay} /></aside>
       </div>
     </>
@@ -62,7 +64,7 @@ function Part({ v, inside, wide, from, to, way }: PartProps): VNode {
   const rails = Array.from({ length: wide }, (_, n) => v.ways[n]);
   return (
     <tbody>
-      <tr class="vpc"><th scope="rowgroup" colSpan={3}><b class="name" title={v.id}>{v.name}</b> <span class="faint">{v.cidrs.join(", ")} · {v.region}</span></th>{rails.map((x) => (x === undefined ? <td /> : <th class="station" scope="col"><b class="cut" title={x.id}>{x.name}</b><span class="faint">{x.kind}</span></th>))}</tr>
+      <tr class="vpc"><th scope="rowgroup" colSpan={3}><b class="name" title={v.id}>{v.name}</b> <span class="faint">{v.cidrs.join(", ")} · {v.region}</span></th>{rails.map((x) => (x === undefined ? <td /> : <th class="station" scope="col"><b>{x.kind}</b><span class="faint cut" title={x.id}>{x.name}</span></th>))}</tr>
       {v.subnets.map((s, n) => <Row key={s.id} v={v} s={s} n={n} on={on(n)} list={inside.get(s.id) ?? []} rails={rails} ends={[from, to].filter((i) => i?.subnet === s.id)} way={way} />)}
     </tbody>
   );
@@ -81,7 +83,8 @@ function Row({ v, s, n, on, list, rails, ends, way }: RowProps): VNode {
       <th scope="row"><a class="name" href={`/instances?find=${s.id}`} title={s.id}>{s.name || s.cidr}</a><span class="faint">{s.name === "" ? s.zone : s.cidr}</span></th>
       <td class="way" aria-hidden="true">{on.includes("ends") && <Mark is={way === null ? "stopped" : way.found ? "done" : "failed"} />}</td>
       <td class="who">
-        {list.length > written && ends.map((i) => i !== undefined && <b class="end">{i.name || i.id}</b>)}
+        {list.length === 0 && <span class="faint">{w.noInstances}</span>}
+        {list.length > 1 && ends.map((i) => i !== undefined && <b class="end">{i.name || i.id}</b>)}
         {list.length <= written ? <span class="names">{list.map((i) => <Named i={i} />)}</span> : <Squares list={list} ends={ends} to={`/instances?find=${s.id}`} />}
         <span class="words">{lead}</span>{hidden.length > 0 && <span class="faint more">{w.to(hidden.map(name).join(", "))}</span>}
       </td>

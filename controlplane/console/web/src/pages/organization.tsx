@@ -11,6 +11,7 @@ import type { Form } from "../parts/form.ts";
 import { Head } from "../parts/head.tsx";
 import { List, formAction, type Action, type Row } from "../parts/list.tsx";
 import { ErrorMessage, Part } from "../parts/parts.tsx";
+import { Status } from "../parts/status.tsx";
 import { pageWords } from "../words/pages.ts";
 import { organizationWords as w } from "../words/organization.ts";
 
@@ -87,7 +88,7 @@ async function appliedRows(t: Target): Promise<Row[]> {
 }
 
 const accountRows = async (u: Unit): Promise<Row[]> => (await org.accountsIn(u.Id)).map((a) => ({
-  id: a.Id, cells: [link(a), <Id of={a.Id} />, a.State.toLowerCase().replace("_", " ")],
+  id: a.Id, cells: [link(a), <Id of={a.Id} />, <Status is={a.State.toLowerCase().replace("_", " ")} />],
   actions: u.isClass ? [] : [formAction(w.move, () => forms.moveAccount(a, u))],
 }));
 

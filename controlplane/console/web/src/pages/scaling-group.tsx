@@ -22,7 +22,8 @@ export const isDeleting = (group: Node): boolean => group.text("Status") !== "";
 
 const instanceRow = (i: Node): Row => ({
   id: i.text("InstanceId"),
-  cells: [instance(i.text("InstanceId")), <Id of={i.text("InstanceId")} />, <Status is={i.text("LifecycleState")} />, i.text("HealthStatus"), i.text("AvailabilityZone"), i.text("InstanceType")],
+  cells: [instance(i.text("InstanceId")), <Id of={i.text("InstanceId")} />, <Status is={i.text("LifecycleState")} />,
+    <Status is={i.text("HealthStatus")} />, i.text("AvailabilityZone"), i.text("InstanceType")],
   actions: [],
 });
 
@@ -44,8 +45,8 @@ function Summary({ region, group }: { region: string; group: Node }): VNode {
       <ErrorMessage of={failure} />
       {isDeleting(group) ? <Status is={scaling.deleting} /> : (
         <span class="push row">
-          <FormButton label={net.edit} form={() => editScalingGroupForm(region, group)} />
           <FormButton label={net.delete} form={() => deleteScalingGroupForm(region, group)} />
+          <FormButton main label={net.edit} form={() => editScalingGroupForm(region, group)} />
         </span>
       )}
     </>

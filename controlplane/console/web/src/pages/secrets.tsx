@@ -6,9 +6,10 @@ import { createSecret, deleteSecret, editPolicy, editSecret, putValue, showValue
 import { setTagForm } from "../forms/tags.ts";
 import { useResource } from "../parts/answer.ts";
 import { Called, Link, When } from "../parts/cells.tsx";
-import { FormButton } from "../parts/form-button.tsx";
 import { Head } from "../parts/head.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
+import { Condition } from "../parts/mark.tsx";
+import { PageActions } from "../parts/page-actions.tsx";
 import { ErrorMessage } from "../parts/parts.tsx";
 import { pageWords } from "../words/pages.ts";
 import { secretWords as w } from "../words/secrets.ts";
@@ -16,12 +17,13 @@ import { tagWords } from "../words/tags.ts";
 
 const active = (s: Secret): boolean => s.DeletedDate === undefined;
 const stateOf = (s: Secret): string => (active(s) ? w.active : w.scheduled);
+const conditionOf = (s: Secret): VNode => <Condition is={active(s) ? "running" : "stopped"}>{stateOf(s)}</Condition>;
 
 const secretRow = (s: Secret): Row => ({
   id: s.ARN,
   cells: [
     <Link to={pageOf(s)} name={s.Name} />,
-    stateOf(s), s.Description ?? "", <When at={new Date(s.LastChangedDate * 1000)} />,
+    conditionOf(s), s.Description ?? "", <When at={new Date(s.LastChangedDate * 1000)} />,
   ],
   actions: [
     active(s) ? formAction(w.show, () => showValue(s)) : { name: w.restore, run: () => change(s, "RestoreSecret") },
@@ -44,21 +46,22 @@ export function SecretPage({ region, name }: { region: string; name: string }): 
   if (s === undefined || s === null) return <><ErrorMessage of={failure} />{s === null && <p class="quiet">{w.missing}</p>}</>;
   return (
     <>
-      <Head title={s.Name} />
+      <Head title={s.Name}>
+        {active(s) && (
+          <PageActions of={s.Name} actions={[
+            { label: w.edit, form: () => editSecret(s) },
+            { label: w.policy, form: () => editPolicy(s) },
+            { label: tagWords.set, form: () => setTagForm([{ region, ResourceARN: s.ARN, Tags: s.Tags }]) },
+          ]} />
+        )}
+      </Head>
       <dl class="facts">
         <dt>ARN</dt><dd>{s.ARN}</dd>
-        <dt>{w.state}</dt><dd>{stateOf(s)}</dd>
+        <dt>{w.state}</dt><dd>{conditionOf(s)}</dd>
         <dt>{w.description}</dt><dd>{s.Description}</dd>
         <dt>{w.key}</dt><dd>{s.KmsKeyId ?? "alias/aws/secretsmanager"}</dd>
         <dt>{w.tags}</dt><dd>{s.Tags.map((t) => `${t.Key}=${t.Value}`).join(", ")}</dd>
       </dl>
-      {active(s) && (
-        <div class="row wrap">
-          <FormButton label={w.edit} form={() => editSecret(s)} />
-          <FormButton label={w.policy} form={() => editPolicy(s)} />
-          <FormButton label={tagWords.set} form={() => setTagForm([{ region, ResourceARN: s.ARN, Tags: s.Tags }])} />
-        </div>
-      )}
       <List global key={stateOf(s)} title={w.versions} none={w.noVersions} create={active(s) ? [putValue(s)] : []} load={() => versionRows(s)}
         columns={[[w.version], [w.stages, "tall reason"], [w.created, "p2"]]} />
     </>

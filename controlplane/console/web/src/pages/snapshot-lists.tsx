@@ -7,8 +7,9 @@ import type { InstanceSnapshot } from "../data/types.gen.ts";
 import { isRootDevice, listVolumes, type Volume } from "../data/volumes.ts";
 import { cloneForm, rollbackForm } from "../forms/snapshots.tsx";
 import { restoreVolumeForm, rollBackRootForm } from "../forms/volumes.tsx";
-import { Called, Id, When, instance } from "../parts/cells.tsx";
+import { Called, Id, Link, When, instance } from "../parts/cells.tsx";
 import { List, formAction, type Action, type Row } from "../parts/list.tsx";
+import { Status } from "../parts/status.tsx";
 import { pageWords } from "../words/pages.ts";
 import { snapshotWords, volumeWords } from "../words/storage.ts";
 
@@ -18,8 +19,8 @@ const noVolume = "vol-ffffffff";
 const w = pageWords.lists;
 
 /** The cells for a snapshot's name and state. A phone has no State column, so a failure is also below the name. */
-function nameAndState(name: string, id: string, state: string, failure: string | null): [VNode, VNode | string] {
-  if (failure === null) return [<Called name={name} id={id} />, state];
+function nameAndState(name: string, id: string, state: string, failure: string | null): [VNode, VNode] {
+  if (failure === null) return [<Called name={name} id={id} />, <Status is={state} />];
   const reason = <span class="poor reason">{pageWords.volumes.shotFailed(failure)}</span>;
   return [<><Called name={name} id={id} /><span class="sub">{reason}</span></>, reason];
 }
@@ -47,7 +48,7 @@ function snapshotRow(region: string, s: Node, device: string | undefined, root: 
   actions.push({ name: w.delete, sure: w.snapshotGoes(id), run: () => ec2(region, "DeleteSnapshot", { SnapshotId: id }) });
   const failure = status === "error" ? s.text("statusMessage") : null;
   const [name, state] = nameAndState(label, id, status === "pending" ? `${status} ${s.text("progress")}` : status, failure);
-  const volume = s.text("volumeId") === noVolume ? "" : <Id of={s.text("volumeId")} />;
+  const volume = s.text("volumeId") === noVolume ? "" : <Link to={`/storage?find=${s.text("volumeId")}`} name={s.text("volumeId")} />;
   return { id, actions, cells: [name, <Id of={id} />, `${s.text("volumeSize")} GiB`, volume, state, <When at={s.time("startTime")} />] };
 }
 

@@ -7,9 +7,9 @@ import { updateStackForm } from "../forms/stack-template.ts";
 import { cancelUpdateForm, continueRollbackForm, deleteStackForm, detectDriftForm, protectionForm, rollBackForm } from "../forms/stacks.ts";
 import { useResource } from "../parts/answer.ts";
 import { Link, When } from "../parts/cells.tsx";
-import { FormButton } from "../parts/form-button.tsx";
 import { Head } from "../parts/head.tsx";
 import { List, type Row } from "../parts/list.tsx";
+import { PageActions } from "../parts/page-actions.tsx";
 import { Copy, ErrorMessage, Part } from "../parts/parts.tsx";
 import { useRoute } from "../parts/route.ts";
 import { stackWords as w } from "../words/stacks.ts";
@@ -26,20 +26,17 @@ const driftOf = (s: Stack): string => s.node.text("DriftInformation", "StackDrif
 function Actions({ s }: Props): VNode | null {
   if (s.status === "DELETE_IN_PROGRESS" || s.status === "DELETE_COMPLETE") return null;
   const updating = s.status === "UPDATE_IN_PROGRESS";
+  const own = s.node.text("ParentId") === "";
   return (
-    <span class="push row wrap">
-      {s.node.text("ParentId") === "" && (
-        <>
-          {canUpdate(s.status) && <FormButton label={w.update} form={() => updateStackForm(s)} />}
-          {updating && <FormButton label={w.cancel} form={() => cancelUpdateForm(s)} />}
-          {/^(CREATE|UPDATE)_FAILED$/.test(s.status) && <FormButton label={w.rollBack} form={() => rollBackForm(s)} />}
-          {s.status === "UPDATE_ROLLBACK_FAILED" && <FormButton label={w.continueRollback} form={() => continueRollbackForm(s)} />}
-          <FormButton label={w.protection} form={() => protectionForm(s)} />
-        </>
-      )}
-      {canUpdate(s.status) && <FormButton label={w.detect} form={() => detectDriftForm(s)} />}
-      {!updating && <FormButton label={w.delete} form={() => deleteStackForm(s)} />}
-    </span>
+    <PageActions of={s.name} actions={[
+      own && s.status === "UPDATE_ROLLBACK_FAILED" && { label: w.continueRollback, form: () => continueRollbackForm(s) },
+      own && canUpdate(s.status) && { label: w.update, form: () => updateStackForm(s) },
+      own && updating && { label: w.cancel, form: () => cancelUpdateForm(s) },
+      own && /^(CREATE|UPDATE)_FAILED$/.test(s.status) && { label: w.rollBack, form: () => rollBackForm(s) },
+      own && { label: w.protection, form: () => protectionForm(s) },
+      canUpdate(s.status) && { label: w.detect, form: () => detectDriftForm(s) },
+      !updating && { label: w.delete, form: () => deleteStackForm(s), danger: true },
+    ]} />
   );
 }
 

@@ -5,6 +5,7 @@ import { labelOf, listVolumes, openModifications, type Volume } from "../data/vo
 import { attachVolumeForm, canDetach, createVolumeForm, detachVolumeForm, resizeVolumeForm } from "../forms/volumes.tsx";
 import { Called, Id, When, instance } from "../parts/cells.tsx";
 import { List, formAction, type Action, type Row } from "../parts/list.tsx";
+import { Status } from "../parts/status.tsx";
 import { pageWords } from "../words/pages.ts";
 import { volumeWords } from "../words/storage.ts";
 
@@ -22,7 +23,10 @@ function volumeRow(v: Volume, modification: string | undefined): Row {
     actions.push({ name: w.delete, sure: w.volumeGoes(name || id, String(v.size)), run: () => ec2(region, "DeleteVolume", { VolumeId: id }) });
   }
   const note = modification !== undefined && <p class="why reason">{modification}</p>;
-  const cells = [<><Called name={name} id={id} />{note}</>, <Id of={id} />, `${v.size} GiB`, v.type, v.state, instance(v.instance), <When at={v.created} />];
+  const cells = [
+    <><Called name={name} id={id} />{note}</>, <Id of={id} />, `${v.size} GiB`, v.type,
+    <Status is={v.state} />, instance(v.instance), <When at={v.created} />,
+  ];
   return { id, actions, cells };
 }
 

@@ -4,7 +4,7 @@ import { openForm, type Form } from "./form.ts";
 import { ErrorMessage, useWork } from "./parts.tsx";
 
 /** Shows the reason beside the button if the form cannot be loaded. */
-export function FormButton({ label, form }: { label: string; form: () => Form | Promise<Form> }): VNode {
+export function FormButton({ label, form, main = false }: { label: string; form: () => Form | Promise<Form>; main?: boolean }): VNode {
   const [, error, run] = useWork();
-  return <><ErrorMessage of={error} /><button class="btn small" onClick={() => run(async () => openForm(await form()))}>{label}…</button></>;
+  return <><ErrorMessage of={error} /><button class={main ? "btn main" : "btn small"} onClick={() => run(async () => openForm(await form()))}>{label}…</button></>;
 }

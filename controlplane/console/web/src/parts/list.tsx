@@ -1,4 +1,5 @@
 /** A list of resources of one kind, from all regions. Each row has its actions. */
+import { Inbox } from "lucide";
 import type { ComponentChildren, VNode } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { useCloud } from "../data/cloud.ts";
@@ -7,7 +8,7 @@ import { hasWords, words } from "../words.ts";
 import { pageWords } from "../words/pages.ts";
 import { csv, textOf, valueOf } from "./cell-values.ts";
 import { confirm, openForm, type Form } from "./form.ts";
-import { Loading } from "./layout.tsx";
+import { Loading, Nothing } from "./layout.tsx";
 import { Menu } from "./menu.tsx";
 import { Copy, Part, ErrorMessage, useWork } from "./parts.tsx";
 import { setQuery, useRoute } from "./route.ts";
@@ -135,6 +136,8 @@ export function List({ title, main = false, none, columns: own, load: loadOwn, m
     setQuery(name, text);
   };
   const creators = create.map((f, n) => <button key={f.action} class={!main ? "btn small" : n === 0 ? "btn main" : "btn"} onClick={() => openForm(f)}>{f.action}…</button>);
+  if (main) creators.reverse(); // the primary button is the last on every page
+  const empty = main ? <Nothing icon={Inbox} text={none} /> : <p class="quiet">{none}</p>;
   const w = words.instances;
   return (
     <Part title={title} main={main} more={<>{more}{create.length > 0 && <span class="push row wrap">{creators}</span>}</>}>
@@ -152,7 +155,7 @@ export function List({ title, main = false, none, columns: own, load: loadOwn, m
       )}
       <ErrorMessage of={error ?? unread} />
       {rows === null && unread === null && <Loading />}
-      {rows !== null && (rows.length === 0 ? <p class={main ? "nothing" : "quiet"}>{none}</p> : shown.length > long ? <Rows rows={shown} head={head} line={line} /> : (
+      {rows !== null && (rows.length === 0 ? empty : shown.length > long ? <Rows rows={shown} head={head} line={line} /> : (
         <table class="table"><thead><tr aria-rowindex={1}>{head}</tr></thead><tbody>{shown.map((row, n) => line(row, n + 2))}</tbody></table>
       ))}
     </Part>

@@ -11,7 +11,8 @@ export const backupWords = {
   never: "Backups are off",
   about: "A backup contains every volume, file system and bucket of every account, the imported images and the servers' state. Each backup stores only the blocks that changed.",
   health: { good: "Healthy", bad: "Needs attention", off: "Off", first: "Waiting for the first backup", unknown: "Unknown" },
-  facts: { place: "Location", schedule: "Schedule", last: "Last good backup", next: "Next backup", copy: "Second copy" },
+  facts: { place: "Location", schedule: "Schedule", last: "Last good backup", next: "Next backup", copy: "Second copy", complete: "Complete backups" },
+  keeps: (keep: number) => `Mica keeps the newest ${count(keep)}`,
   every,
   schedule: (hours: number, at: string, keep: number) =>
     `${every(hours)} ${hours === 24 ? "at" : "from"} ${at} UTC, keeping ${plural(keep, "complete backup")}`,

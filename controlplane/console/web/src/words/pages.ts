@@ -5,6 +5,7 @@ import { count, plural } from "../words.ts";
 const some = (names: readonly string[]): string => `${names.slice(0, 3).join(", ")}${names.length > 3 ? ` and ${count(names.length - 3)} more` : ""}`;
 
 export const pageWords = {
+  actions: "Actions",
   sheet: {
     columns: "Columns",
     selected: "Selected",
@@ -193,6 +194,7 @@ export const pageWords = {
     alone: "local route only",
     gone: (name: string) => `${name} is unavailable (blackhole)`,
     from: (first: string, last: string) => `${first} to ${last}`,
+    noInstances: "No instances",
     question: "Test reachability",
     none: "No VPCs.",
   },
