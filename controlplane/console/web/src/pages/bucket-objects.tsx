@@ -63,7 +63,7 @@ function Location(at: Place): VNode {
       </nav>
       <form class="row push" onSubmit={search}>
         <input class="input narrow" aria-label={w.prefix} placeholder={w.prefix} value={typed} onInput={(e) => setTyped(e.currentTarget.value)} />
-        <button class="btn small">{w.search}</button>
+        <button class="btn">{w.search}</button>
       </form>
     </div>
   );

@@ -9,6 +9,7 @@ import { accountBudget, addAlert, changeAmount, createBudget, removeAlert } from
 import { Called, Link } from "../parts/cells.tsx";
 import { Head } from "../parts/head.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
+import { Condition } from "../parts/mark.tsx";
 import { Share } from "../parts/share.tsx";
 import { pageWords } from "../words/pages.ts";
 import { budgetWords as w } from "../words/costs.ts";
@@ -40,7 +41,8 @@ const accountRow = (b: AccountBudget): Row => ({
   id: b.account,
   cells: [
     <Link to={`/costs?by=service&account=${encodeURIComponent(b.name)}`} name={b.name} />, w.timeUnits[b.period === "term" ? "CUSTOM" : "MONTHLY"],
-    ...amountCells(b.amount, b.spent, b.forecast, b.currency), w.states[b.state],
+    ...amountCells(b.amount, b.spent, b.forecast, b.currency),
+    <Condition is={b.state === "ok" ? "running" : b.state === "inactive" ? "stopped" : "failed"}>{w.states[b.state]}</Condition>,
   ],
   actions: [formAction(w.edit, () => accountBudget(b)), { name: w.remove, sure: w.removed(b.name), run: () => removeAccountBudget(b.account) }],
 });

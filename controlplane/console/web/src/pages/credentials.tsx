@@ -58,10 +58,10 @@ export function Devices({ user }: { user: string }): VNode {
   });
   const button = user === cloud.session?.user && <span class="push row"><button class="btn small" disabled={busy} onClick={add}>{mfa.add}…</button></span>;
   return (
-    <div class="stack">
+    <>
       <List global title={mfa.title} none={mfa.none} columns={[[common.name], [common.age]]} more={button} load={() => deviceRows(user)} />
       <ErrorMessage of={error ?? leftOver} />
-    </div>
+    </>
   );
 }
 

@@ -33,7 +33,7 @@ async function listResources(of: readonly Page[]): Promise<{ hits: Hit[]; failed
 const resultRow = (h: Hit): VNode => (
   <tr key={h.kind + h.id + h.to}>
     <td><Link to={h.to} name={h.name} /></td>
-    <td class="quiet long">{h.kind}</td>
+    <td class="quiet long key">{h.kind}</td>
     <td class="p2 wide cut">{h.id !== h.name && <Id of={h.id} />}</td>
   </tr>
 );

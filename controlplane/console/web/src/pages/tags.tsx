@@ -37,7 +37,12 @@ export function Tags(): VNode {
   const shown = async (): Promise<Tagged[]> => (await find()).filter((r) => visible(`${r.ResourceARN} ${row(r).cells.map(textOf).join(" ")}`));
   return (
     <>
-      <Head />
+      <Head>
+        <span class="push row wrap">
+          <FormButton label={w.removeAll} form={async () => removeTagsForm(await shown())} />
+          <FormButton main label={w.setAll} form={async () => setTagForm(await shown())} />
+        </span>
+      </Head>
       <form class="row wrap" onSubmit={search}>
         {filters.map((name) => (
           <input key={`${name} ${query.get(name)}`} class="input narrow" name={name} aria-label={w[name]}
@@ -45,10 +50,6 @@ export function Tags(): VNode {
         ))}
         <button class="btn">{w.search}</button>
       </form>
-      <div class="row wrap">
-        <FormButton label={w.setAll} form={async () => setTagForm(await shown())} />
-        <FormButton label={w.removeAll} form={async () => removeTagsForm(await shown())} />
-      </div>
       <List global key={JSON.stringify([key, value, type])} title={w.title} none={w.none} create={[tagByARN]} load={async () => (await find()).map(row)}
         columns={[[w.resource, "tall reason"], [w.tags, "tall reason"], [w.service, "p2"], ["Region", "p3"]]} />
     </>
