@@ -38,13 +38,15 @@ func TestConsolePoolsAndDrives(t *testing.T) {
 	})
 	o := newOwner(t, c.Mica)
 	home := func() { o.Do(chromedp.Navigate(o.At("/"))) }
-	o.Sees("is failing")
+	o.Sees("has an unhealthy drive")
 	for _, command := range [][]string{{"storage", "list"}, {"host", "show", c.host}, {"doctor"}} {
 		if out, _ := c.tryCLI(command...); !strings.Contains(out, "reliability is degraded") {
 			t.Errorf("mica %v:\n%s", command, out)
 		}
 	}
 
+	o.Click("Show host")
+	o.Click("Overview")
 	o.Sees("Lost: 1 instance")
 	c.until("true", "CreateTags", "ResourceId.1", c.guest, "Tag.1.Key", "mica:replicate", "Tag.1.Value", "5m")
 	o.Do(chromedp.Navigate(o.At("/instances/" + c.guest)))
@@ -90,7 +92,7 @@ func TestConsolePoolsAndDrives(t *testing.T) {
 
 	fill()
 	home()
-	o.Sees("The pool bulk on")
+	o.Sees("bulk has")
 	o.Do(chromedp.Navigate(o.At("/hosts/" + c.host + "/storage")))
 	o.Sees("nearly full")
 	o.Sees("QEMU NVMe Ctrl")
@@ -99,6 +101,6 @@ func TestConsolePoolsAndDrives(t *testing.T) {
 
 	require.NoError(t, syscall.Unmount(c.mount, 0))
 	home()
-	o.Sees("is not available")
+	o.Sees("is unavailable")
 	mica.FollowAdvice(t, "pools", "storage remove", c.host, "bulk", "--lost")
 }

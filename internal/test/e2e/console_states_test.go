@@ -54,7 +54,8 @@ func TestConsoleShowsALostHost(t *testing.T) {
 	b.holds(`![...document.querySelectorAll("th")].some((th) => th.textContent === "Host")`)
 	b.Inspect("instances on a lost host")
 	b.open("Home")
-	b.Sees("1 problem needs attention")
+	b.Sees("is unreachable")
+	b.Sees("0 instances running")
 	b.Sees("Its host does not respond")
 }
 

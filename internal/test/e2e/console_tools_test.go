@@ -152,7 +152,7 @@ func TestConsoleScales(t *testing.T) {
 	b.open("Alarms")
 	b.Sees(markup)
 	b.Click("Mute")
-	b.Sees("Unmute")
+	b.until("the alarm to be muted", `() => document.querySelector("tbody").textContent.includes("Unmute")`)
 	b.stayedText()
 	b.open("Dashboards")
 	b.Click("jobs")

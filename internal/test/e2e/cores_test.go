@@ -88,6 +88,8 @@ func TestConsoleShowsDedicatedCores(t *testing.T) {
 	o.until("the dedicated type", `() => [...document.querySelectorAll("option")].some((o) => /^d1.tiny: .*dedicated cores/.test(o.textContent))`)
 	o.open("Hosts")
 	o.Sees("sibling threads 8 are not in the list")
+	o.ClickInRow("sim-001", "sim-001")
+	o.Click("Devices and cores")
 	o.Sees("Dedicated cores")
 	o.Sees(id + " on CPUs 4-5")
 	o.Sees("256 of 8,192 MiB")

@@ -42,7 +42,7 @@ export function CapacityTiles({ of }: { of: Overview }): VNode {
 }
 
 const Bar = ({ name, share }: { name: string; share: number }): VNode => (
-  <li><span class="quiet">{name}</span><Meter share={share} /><span class="num">{Math.round(share * 100)}%</span></li>
+  <li><span class="quiet">{name}</span><Meter share={share} /><span class="num">{Math.floor(share * 100)}%</span></li>
 );
 
 function HostCard({ h }: { h: HostSummary }): VNode {

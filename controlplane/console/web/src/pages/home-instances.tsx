@@ -28,7 +28,7 @@ export function AccountTiles(): VNode {
   const load = async (): Promise<Quota[]> => (c.regions.length === 1 ? json(`quotas/${c.firstRegion}`) : []);
   const [quotas] = useLoaded(load, [c.instances], { delay: 300 });
   const all = [...c.instances.values()];
-  const countOf = (state: string): number => all.filter((i) => i.state === state).length;
+  const countOf = (state: string): number => all.filter((i) => condition(i).shape === state).length;
 
   return (
     <div class="tiles">
@@ -87,7 +87,7 @@ function kinds(all: readonly Instance[]): [string, Instance[]][] {
 
 function Kind({ name, list }: { name: string; list: readonly Instance[] }): VNode {
   if (list.length === 1 && list[0] !== undefined) return <Single i={list[0]} />;
-  const up = list.filter((i) => i.state === "running").length;
+  const up = list.filter((i) => condition(i).shape === "running").length;
   return (
     <li class="group">
       <a class="name" href={`/instances?find=${encodeURIComponent(name)}`} title={name}><b>{name}</b></a>

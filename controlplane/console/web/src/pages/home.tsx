@@ -1,6 +1,6 @@
 /** The first page. The operator sees the whole cloud, and other users see their account. */
 import type { ComponentChildren, VNode } from "preact";
-import { useCloud } from "../data/cloud.ts";
+import { condition, useCloud } from "../data/cloud.ts";
 import { fleetLink } from "../data/fleet.ts";
 import { useOverview } from "../data/overview.ts";
 import { useProblems } from "../data/problems.ts";
@@ -99,7 +99,7 @@ function OperatorHome(): VNode {
 function AccountHome(): VNode {
   const c = useCloud();
   const { title, critical, warnings, notices } = useAttention();
-  const running = [...c.instances.values()].filter((i) => i.state === "running").length;
+  const running = [...c.instances.values()].filter((i) => condition(i).shape === "running").length;
   const known = c.loaded && c.failure === null;
   return (
     <>

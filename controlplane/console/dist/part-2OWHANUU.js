@@ -1,1 +1,0 @@
-import{b as s,c as t}from"/console/part-ZZGNFFJK.js";import{d as m,h as i}from"/console/part-NKVHS5OR.js";import"/console/part-6M7IWTOW.js";import"/console/part-GQPRVJP5.js";var l=s("file system",e=>i(e),e=>({id:e.FileSystemId,name:e.Name||e.FileSystemId,more:t(e.Tags),to:m(e)}));export{l as fileSystems};

@@ -1,1 +1,0 @@
-import{d as e}from"/console/part-WMO7LZHW.js";import{e as t,i as m}from"/console/part-T5QRRX4I.js";import{a as o}from"/console/part-4XG74Q6J.js";import{d as r}from"/console/part-GQPRVJP5.js";function l({label:n,form:s}){let[,a,i]=m();return o(r,{children:[o(t,{of:a}),o("button",{class:"btn small",onClick:()=>i(async()=>e(await s())),children:[n,"…"]})]})}export{l as a};

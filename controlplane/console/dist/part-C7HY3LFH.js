@@ -1,1 +1,0 @@
-import{a,b,c,d,e}from"/console/part-MQRSCEJY.js";import"/console/part-EXLIDK36.js";import"/console/part-ELN4ABW6.js";import"/console/part-R23HXKQA.js";import"/console/part-4XG74Q6J.js";import"/console/part-6M7IWTOW.js";import"/console/part-GQPRVJP5.js";export{d as cloneForm,e as imageForm,c as rollbackForm,a as showProgress,b as snapshotForm};

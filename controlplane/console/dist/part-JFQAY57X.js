@@ -1,1 +1,0 @@
-import{a as i}from"/console/part-3SQ4DXHP.js";import{a as e}from"/console/part-4XG74Q6J.js";var t=({is:n,children:o})=>e("div",{class:"plan-line",children:[e(i,{is:n}),e("div",{children:o})]}),d=n=>n.charAt(0).toUpperCase()+n.slice(1).replace(/\.?$/,".");export{t as a,d as b};

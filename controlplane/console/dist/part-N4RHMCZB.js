@@ -1,1 +1,0 @@
-import{a}from"/console/part-DBPWIKH2.js";import"/console/part-F23PXMTD.js";import"/console/part-4XG74Q6J.js";import"/console/part-6M7IWTOW.js";import"/console/part-GQPRVJP5.js";export{a as migrateForm};

@@ -1,1 +1,0 @@
-import{a as t}from"/console/part-YKSI2TEA.js";import{b as o,d as r}from"/console/part-ZZGNFFJK.js";import"/console/part-6M7IWTOW.js";import"/console/part-GQPRVJP5.js";var n=o("event rule",t,e=>({...r(e.Name),more:e.Description??""}));export{n as eventRules};

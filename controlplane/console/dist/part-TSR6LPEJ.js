@@ -1,1 +1,0 @@
-import{c as m,e as a}from"/console/part-EP2I6NGE.js";import{b as t,c as r,d as o}from"/console/part-ZZGNFFJK.js";import"/console/part-6M7IWTOW.js";import"/console/part-GQPRVJP5.js";var p=t("secret",a,e=>({...o(e.Name),more:`${e.Description??""} ${r(e.Tags)}`,to:m(e)}));export{p as secrets};

@@ -1,1 +1,0 @@
-import{c as a,d as b,e as c}from"/console/part-PTLPVXBY.js";import"/console/part-FRIBQD3J.js";import"/console/part-QFHFJQMX.js";import"/console/part-WMO7LZHW.js";import"/console/part-3SQ4DXHP.js";import"/console/part-4XG74Q6J.js";import"/console/part-6M7IWTOW.js";import"/console/part-GQPRVJP5.js";export{c as bucketFailoverForm,a as failoverForm,b as failoverRemedy};
