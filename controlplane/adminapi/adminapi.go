@@ -327,6 +327,12 @@ func (a *API) view(r store.Reader, i *model.Instance) InstanceView {
 	if b := lifecycle.Boot(r, i); b != nil {
 		out.Host = b.Host
 	}
+	// A stopped instance is where its disks are. They may have moved since its last boot.
+	if out.State == model.StateStopped.Name {
+		if home := lifecycle.RootVolumeHost(r, i); home != nil {
+			out.Host = home.ID
+		}
+	}
 	if len(i.Interfaces) > 0 {
 		if n := store.Interfaces.Get(r, i.Interfaces[0]); n != nil && !n.IPv6Only() {
 			out.PrivateIP = n.PrivateIP.String()

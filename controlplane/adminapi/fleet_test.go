@@ -2,6 +2,7 @@ package adminapi
 
 import (
 	"encoding/json"
+	"errors"
 	"strings"
 	"testing"
 
@@ -42,5 +43,21 @@ func TestFleet(t *testing.T) {
 	// The operator cannot start an instance that its owner stopped.
 	if _, body := call("POST", "/v1/hosts/host-1/start-drained", `{"instances":["i-1","i-none"]}`); strings.Count(body, "not stopped by a drain") != 2 {
 		t.Errorf("starting instances that no drain stopped: %s", body)
+	}
+}
+
+func TestAStoppedInstanceIsOnTheHostOfItsDisk(t *testing.T) {
+	c := newTwoHosts(t, "")
+	c.update(func(tx *store.Tx) error {
+		return errors.Join(
+			store.Instances.Put(tx, &model.Instance{ID: "i-1", Desired: model.WantStopped, Epoch: 1, RootVolume: "vol-1"}),
+			store.Boots.Put(tx, &model.Boot{ID: model.BootID("i-1", 1), Instance: "i-1", Epoch: 1, Host: "h1", Phase: model.PhaseReleased}),
+			store.Volumes.Put(tx, &model.Volume{ID: "vol-1", Host: "h2", Instance: "i-1"}),
+		)
+	})
+
+	v := c.DB.Stale()
+	if got := c.view(v, store.Instances.Get(v, "i-1")); got.Host != "h2" {
+		t.Errorf("the instance is %s on %s, want h2", got.State, got.Host)
 	}
 }

@@ -21,6 +21,7 @@ import (
 	"github.com/micacloud/mica/controlplane/tenancy/billing/budget"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/base/units"
 )
 
 const (
@@ -104,9 +105,9 @@ func (a *API) changeProblems(r *http.Request, name string, change func(*store.Tx
 }
 
 func (a *API) muteProblem(r *http.Request, in operator.ProblemMute) (any, error) {
-	period, err := time.ParseDuration(in.For)
+	period, err := units.ParseDuration(in.For)
 	if err != nil || period <= 0 || period > longestMute {
-		return nil, apierr.New("InvalidParameterValue", "the time must be a duration of up to a year, such as 24h")
+		return nil, apierr.New("InvalidParameterValue", "the time must be a duration of up to a year, such as 12h or 30d")
 	}
 	found, err := a.Problems.Read(r.Context(), a.DB.Stale(), problem.Complete)
 	if err != nil {

@@ -80,6 +80,10 @@ func (a *API) unprotectedData(v store.View, _ problem.Scope) (out []problem.Prob
 			if !ok {
 				continue
 			}
+			if !item.Lost() {
+				p.Cause = "It has a copy, which cannot be read without the cloud's state, and that state is only on the same machine. " +
+					"The operator can turn on backups or peer copies, or add servers."
+			}
 			if backupsAreOn {
 				p = p.WithOperatorRemedy(backUpNow)
 			}

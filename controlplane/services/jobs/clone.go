@@ -241,6 +241,8 @@ func (p *clone) awaitStart(r *job.Run) error {
 		return errors.New("the clone no longer exists")
 	}
 	switch b := lifecycle.Boot(r, i); {
+	case i.Effective() == model.WantTerminated: // the removal of a lost host also ends boots that never ran
+		return fmt.Errorf("%s did not start: %s", p.Name, model.StateReasonOf(i).Message)
 	case b != nil && b.Phase >= model.PhaseRunning && b.Cause != model.EndFailed:
 		return nil
 	case i.Effective() != model.WantRunning:

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 	"sync"
 
 	"github.com/spf13/cobra"
@@ -264,7 +265,11 @@ func removeInstances(cmd *cobra.Command, c *cli.API, names []string) error {
 
 	cli.SetActivity("Deleting %s", cli.Counted(len(all), "instance"))
 	err = eachInstance(all, func(i *gen.Instance) error {
-		return cli.Report(cmd, c.Terminate(ctx, i), "Deleted %s.\n", client.Label(i))
+		err := c.Terminate(ctx, i)
+		if err != nil && strings.Contains(err.Error(), "disableApiTermination") {
+			return fmt.Errorf("%w To delete it, first run `mica unprotect %s`", err, *i.InstanceId)
+		}
+		return cli.Report(cmd, err, "Deleted %s.\n", client.Label(i))
 	})
 	for _, g := range groups {
 		err = errors.Join(err, deleteUnusedGroup(cmd, c, g))

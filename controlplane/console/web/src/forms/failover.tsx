@@ -49,9 +49,9 @@ export async function failoverForm(host: string, only: readonly string[] = [], s
       return (
         <>
           {absent !== undefined && <p class="notice warn">{lossWords.absent(absent)}</p>}
+          {left.length > 0 && <><b>{w.staying(left.length)}</b><DataItems of={left} /></>}
           <b>{w.returning(loss.length)}</b>
           <DataItems of={loss} />
-          {left.length > 0 && <><b>{w.staying(left.length)}</b><DataItems of={left} /></>}
         </>
       );
     },
