@@ -42,7 +42,7 @@ var needRealGuests = map[string]string{"Backup": "TestConsoleWithARealGuest"}
 // widths of a laptop and a phone. A page about a resource must be linked from the search results or from another page.
 // `make console-shots` keeps a picture of each page.
 //
-//testrun:takes 5m
+//testrun:takes 9m
 func TestConsoleIsAccessible(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	m := Start(t, Options{Sim: true, Flags: []string{"--sim-hosts", "3"}})

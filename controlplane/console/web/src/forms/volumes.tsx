@@ -99,7 +99,8 @@ export const resizeVolumeForm = (volume: Volume): Form => ({
   run: (v) => ec2(volume.region, "ModifyVolume", {
     VolumeId: volume.id,
     Size: v.text("size") || undefined,
-    ...(v.changed("type") && { VolumeType: v.text("type"), Iops: v.text("iops") || undefined }),
+    // The same type without a size repeats a move to another pool that has failed.
+    ...((v.changed("type") || v.text("size") === "") && { VolumeType: v.text("type"), Iops: v.text("iops") || undefined }),
   }),
 });
 
