@@ -33,7 +33,7 @@ func TestRestoreOntoNewServers(t *testing.T) {
 	if _, err := fresh.CLI("cluster", "restore", file+".damaged", "--cluster-listen", fresh.Address); err == nil || !strings.Contains(err.Error(), "not a complete backup") {
 		t.Errorf("a damaged backup: %v", err)
 	}
-	if out := fresh.MustCLI("cluster", "restore", file, "--cluster-listen", fresh.Address); !regexp.MustCompile(c.Agents[0].ID() + ".* with a new token").MatchString(out) {
+	if out := fresh.MustCLI("cluster", "restore", file, "--cluster-listen", fresh.Address); !regexp.MustCompile(c.Agents[0].ID() + `.*\twith a new token`).MatchString(out) {
 		t.Errorf("who will be let in is not said: %s", out)
 	}
 	if _, err := fresh.CLI("cluster", "restore", file, "--cluster-listen", fresh.Address); err == nil {
