@@ -89,7 +89,7 @@ func TestYoungerThanTheBackup(t *testing.T) {
 					return false
 				}
 			}
-			return strings.Contains(list, " 3 ") == (len(ids) == 2) // the guests still use capacity
+			return strings.Contains(list, "\t3\n") == (len(ids) == 2) // the last column counts the guests that use capacity
 		}
 	}
 	testkit.Wait(t, patience, "the younger guests to be shown", shown(young, other))
