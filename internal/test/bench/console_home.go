@@ -37,7 +37,7 @@ func firstPage(ctx context.Context, _ bool) (ours, baseline float64, err error) 
 				}
 				return fn(load)
 			})
-		}, "--sim-hosts", strconv.Itoa(hosts))
+		}, "--sim-hosts", strconv.Itoa(hosts), "--sim-vcpus", "256") // the launches go to one zone
 	}
 
 	err = withCloud(10_000, 200, func(large func() (time.Duration, error)) error {
