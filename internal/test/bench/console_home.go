@@ -8,6 +8,7 @@ import (
 	"os/exec"
 	"regexp"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/chromedp/chromedp"
@@ -27,6 +28,9 @@ func firstPage(ctx context.Context, _ bool) (ours, baseline float64, err error) 
 	}
 	withCloud := func(instances, hosts int, fn func(load func() (time.Duration, error)) error) error {
 		return withSimulatedCloud(ctx, func(c *cloud) error {
+			if err := c.awaitHosts(ctx, hosts); err != nil {
+				return err
+			}
 			if _, err := newLauncher(ctx, c, instances); err != nil {
 				return err
 			}
@@ -37,7 +41,7 @@ func firstPage(ctx context.Context, _ bool) (ours, baseline float64, err error) 
 				}
 				return fn(load)
 			})
-		}, "--sim-hosts", strconv.Itoa(hosts), "--sim-vcpus", "256") // the launches go to one zone
+		}, "--sim-hosts", strconv.Itoa(hosts))
 	}
 
 	err = withCloud(10_000, 200, func(large func() (time.Duration, error)) error {
@@ -47,6 +51,22 @@ func firstPage(ctx context.Context, _ bool) (ours, baseline float64, err error) 
 		})
 	})
 	return ours, baseline, err
+}
+
+// awaitHosts waits until a number of hosts is up. Simulated hosts register only after the server is ready.
+func (c *cloud) awaitHosts(ctx context.Context, hosts int) error {
+	for range 120 {
+		list, err := c.mica(ctx, "host", "list")
+		if err != nil {
+			return err
+		}
+		if strings.Count(list, "\tup\t") == hosts {
+			time.Sleep(5 * time.Second) // a large launch is refused right after the hosts have registered
+			return nil
+		}
+		time.Sleep(time.Second)
+	}
+	return fmt.Errorf("fewer than %d hosts are up", hosts)
 }
 
 // loadHome returns the time from the start of the navigation to the first page. It then waits for the list of the account's
