@@ -75,7 +75,7 @@ export async function failoverForm(host: string, only: readonly string[] = [], s
 export const failoverRemedy = (problem: Problem): Promise<Form> =>
   failoverForm(problem.subject ?? "", [], problem.remedy.command.endsWith(" --all") ? "all" : "replicated");
 
-/** A host's failover includes its machine's buckets. This form is for a server alone. */
+/** A host's failover includes its machine's buckets. This form is for a server that is not a host. */
 export const bucketFailoverForm = (s: Server): Form => ({
   action: w.buckets,
   danger: true,
