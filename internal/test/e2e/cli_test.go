@@ -328,5 +328,18 @@ func TestLaunchAndLogIn(t *testing.T) {
 	laptop, key := laptopTerminal(t, m), filepath.Join(server.home, ".ssh", "id_ed25519")
 	logIn(laptop, "kept\n", "-i", key, "--tunnel", "--", "cat note")
 	logIn(laptop, "kept\n", "-i", key, "--", "cat note")
+
+	// A file travels to the guest directly, and back through the tunnel.
+	sent := filepath.Join(server.home, "a file")
+	received := filepath.Join(laptop.home, "received")
+	require.NoError(t, os.WriteFile(sent, []byte("copied\n"), 0o600))
+	server.run("cp", sent, "web:")
+	laptop.run("cp", "-i", key, "--tunnel", "web:a file", received)
+	content, err := os.ReadFile(received)
+	require.NoError(t, err)
+	if string(content) != "copied\n" {
+		t.Errorf("the file came back as %q", content)
+	}
+
 	laptop.prints("Deleted security group", "rm", "web")
 }

@@ -21,7 +21,8 @@ const (
 )
 
 // All prefixes have the same length, because Mica takes every name that begins with its prefix for its own.
-func slotPrefix(slot int) string { return fmt.Sprintf("mte%02d", slot) }
+// They have four characters, because the names of devices contain only a hash of a longer prefix.
+func slotPrefix(slot int) string { return fmt.Sprintf("mt%02d", slot) }
 
 func slotPool(slot int) string { return fmt.Sprintf("198.18.%d.0/24", slot) }
 
