@@ -127,7 +127,7 @@ SHOTS ?= shots
 console-shots: test-ready ## (root) save screenshots of the web console in the directory SHOTS
 	deploy/dev/install-packages.sh long-console
 	mkdir -p $(SHOTS)
-	MICA_TEST_GROUP=console MICA_SHOTS=$(abspath $(SHOTS)) $(GO) test -count=1 -timeout 30m -v -run 'TestConsoleIsAccessible|TestConsoleShots|TestConsoleTypes' ./internal/test/e2e
+	MICA_TEST_GROUP=console MICA_SHOTS=$(abspath $(SHOTS)) $(GO) test -count=1 -timeout 30m -v -run 'TestConsoleIsAccessible|TestConsoleTracesAPacket|TestConsoleTypes' ./internal/test/e2e
 
 demo: ## (root) install the required packages, start Mica and launch a Debian instance
 	deploy/dev/demo.sh

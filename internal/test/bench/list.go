@@ -40,6 +40,7 @@ var benches = []bench{
 	{"console: the first rows of 10,000 instances / of 50 (s)", 2, "lower", true, firstRows},
 	{"console: the first page with 10,000 instances on 200 hosts / with 50 on 4 (s)", 2, "lower", true, firstPage},
 	{"console: the compressed scripts of the first page / those of " + plainConsole + " (B)", 1.5, "lower", true, firstPageScripts},
+	{"console: all scripts that the first page loads, with its charts / those of " + plainConsole + " (B)", 1.5, "lower", true, allFirstPageScripts},
 	{"a month's cost report, first, 1,000 accounts / 100 accounts (s)", 12, "lower", false, firstReportScale},
 	{"a month's cost report, repeated, 1,000 accounts / 100 accounts (s)", 0, "lower", false, reportScale},
 	{"a month's cost report, repeated, each of 30,000 rows (s)", 25e-6, "lower", false, value(reportRow)},

@@ -19,11 +19,20 @@ const secretSize = 64 << 10
 
 // withSimulatedCloud runs fn with a cloud of simulated hosts. settings are further flags of mica up.
 func withSimulatedCloud(ctx context.Context, fn func(*cloud) error, settings ...string) error {
+	built, err := harness.Shared()
+	if err != nil {
+		return err
+	}
+	return withSimulatedCloudOf(ctx, built, fn, settings...)
+}
+
+// withSimulatedCloudOf is withSimulatedCloud with another program, such as an earlier release.
+func withSimulatedCloudOf(ctx context.Context, program string, fn func(*cloud) error, settings ...string) error {
 	return scratch(func(dir string) (err error) {
 		c := &cloud{dir: dir, bin: filepath.Join(dir, "mica"), signer: signer, settings: settings, sim: []string{
 			"--hypervisor", "sim", "--sim-hosts", "4", "--log-level", "warn",
 		}}
-		if err := installMica(ctx, c.bin); err != nil {
+		if err := command(ctx, "cp", program, c.bin); err != nil {
 			return err
 		}
 		defer func() { err = errors.Join(err, c.down()) }()

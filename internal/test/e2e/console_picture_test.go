@@ -13,8 +13,8 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// TestConsoleShotsForReadme traces a packet on the network map, and takes the picture docs/pics/console-network.png.
-func TestConsoleShotsForReadme(t *testing.T) {
+// TestConsoleTracesAPacket traces a packet on the network map, and takes the picture docs/pics/console-network.png.
+func TestConsoleTracesAPacket(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	dir := cmp.Or(os.Getenv("MICA_SHOTS"), t.TempDir())
 	require.NoError(t, os.MkdirAll(dir, 0o755))
