@@ -118,8 +118,7 @@ func needsCopy(i *model.Instance) bool {
 
 // unprotected returns the problem of an item. An attached volume counts as its instance.
 func unprotected(v store.View, item copies.Item) (p problem.Problem, ok bool) {
-	const cause = "The failure of one machine would destroy the data. A snapshot on the same host is lost too. " +
-		"The operator can turn on backups, replication or peer copies."
+	const cause = "The failure of one machine would destroy the data, and the snapshots on it. The operator can turn on backups."
 
 	switch {
 	case item.Kind == copies.Instance || (item.Kind == copies.Volume && item.Instance != ""):

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -119,6 +120,8 @@ func summarize(all []Problem, idOf func(Problem) string) (out []Problem) {
 const namesShown = 5
 
 func summaryOf(id string, group []Problem) Problem {
+	// The order of random IDs would look arbitrary.
+	slices.SortStableFunc(group, func(a, b Problem) int { return cmp.Compare(a.name, b.name) })
 	first, k := group[0], group[0].kind
 	out := first
 	out.ID, out.Subject, out.Count = id, "", len(group)

@@ -15,7 +15,7 @@ func TestConsoleFileSystems(t *testing.T) {
 	o.open("File systems")
 	o.Click("Create file system…")
 	o.Submit("Name", "<b>team", "Size", "5")
-	o.Sees("5GiB")
+	o.Sees("5 GiB")
 	o.Inspect("file-systems")
 
 	o.Do(chromedp.SendKeys(`input[type="search"]`, "team\r", chromedp.ByQuery))

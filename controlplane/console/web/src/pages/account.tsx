@@ -21,6 +21,13 @@ const w = pageWords.account;
 
 export const OwnSecurity = (): VNode => <><Head /><Security user={cloud.session?.user ?? ""} /></>;
 
+/** Returns the names of an event's resources. Instances come first, because a launch is about them and not about its image. */
+function resourcesOf(e: Event): string[] {
+  const names = (e.Resources ?? []).map((r) => r.ResourceName ?? "").filter((name) => name !== "");
+  const isInstance = (name: string): boolean => name.startsWith("i-");
+  return [...names.filter(isInstance), ...names.filter((name) => !isInstance(name))];
+}
+
 /** The audit log of all regions, newest first. */
 export function EventHistory(): VNode {
   const c = useCloud();
@@ -40,7 +47,7 @@ export function EventHistory(): VNode {
   });
   const [headings, sorted] = useSorted("events", events ?? [], [
     [w.when, (e) => -e.EventTime], [w.what, (e) => e.EventName], [w.who, (e) => e.Username, "p2"],
-    [w.with, (e) => e.Resources?.[0]?.ResourceName, "p2"], [w.from, (e) => (JSON.parse(e.CloudTrailEvent) as Details).sourceIPAddress, "p3"],
+    [w.with, (e) => resourcesOf(e)[0], "p2"], [w.from, (e) => (JSON.parse(e.CloudTrailEvent) as Details).sourceIPAddress, "p3"],
   ]);
   useEffect(() => look(null), [regions.join(" "), find]);
   return (
@@ -53,7 +60,7 @@ export function EventHistory(): VNode {
           <thead><tr>{headings}</tr></thead>
           <tbody>{sorted.map((e) => {
             const details = JSON.parse(e.CloudTrailEvent) as Details, at = new Date(e.EventTime * 1000);
-            const resources = (e.Resources ?? []).map((r) => r.ResourceName ?? "").filter((r) => r !== "");
+            const resources = resourcesOf(e);
             return (
               <tr key={e.EventId}>
                 <td><time title={moment(at)}>{w.ago(since(at))}</time></td>

@@ -38,7 +38,7 @@ function row(a: Resource): Row {
 
 export const Addresses = (): VNode => (
   <List
-    main title={w.title} none={w.none} create={[allocateForm]} columns={[["Public IP"], ["Name", "long reason p2"], ["ID", "p3"], ["Associated with", "long reason"], ["Private IP", "p2"]]}
+    main byName title={w.title} none={w.none} create={[allocateForm]} columns={[["Public IP"], ["Name", "long reason p2"], ["ID", "p3"], ["Associated with", "long reason"], ["Private IP", "p2"]]}
     load={async (region) => (await describe(region, "address")).map(row)}
   />
 );

@@ -69,13 +69,15 @@ function showCORS(configuration: Node): VNode {
 
 export const BucketSettings = ({ bucket }: { bucket: string }): VNode => (
   <>
-    <Setting title={w.versioning} edit={w.editVersioning} form={() => editVersioning(bucket)}
-      load={async () => <p>{(await setting(bucket, "versioning")).text("Status") || w.neverEnabled}</p>} />
-    <Setting title={w.encryption} edit={w.editEncryption} form={() => editEncryption(bucket)} load={() => setting(bucket, "encryption").then(showEncryption)} />
-    <Setting title={w.lock} load={() => setting(bucket, "object-lock").then(showLock)} />
-    <Setting title={w.block} edit={w.editBlock} form={() => editBlock(bucket)} load={() => setting(bucket, "publicAccessBlock").then(showBlock)} />
-    <Setting title={w.policy} edit={w.editPolicy} form={() => editPolicy(bucket)} load={() => settingText(bucket, "policy").then(showPolicy)} />
-    <Setting title={w.cors} load={() => setting(bucket, "cors").then(showCORS)} />
+    <div class="panels boxed even">
+      <Setting title={w.versioning} edit={w.editVersioning} form={() => editVersioning(bucket)}
+        load={async () => <p>{(await setting(bucket, "versioning")).text("Status") || w.neverEnabled}</p>} />
+      <Setting title={w.encryption} edit={w.editEncryption} form={() => editEncryption(bucket)} load={() => setting(bucket, "encryption").then(showEncryption)} />
+      <Setting title={w.lock} load={() => setting(bucket, "object-lock").then(showLock)} />
+      <Setting title={w.block} edit={w.editBlock} form={() => editBlock(bucket)} load={() => setting(bucket, "publicAccessBlock").then(showBlock)} />
+      <Setting title={w.policy} edit={w.editPolicy} form={() => editPolicy(bucket)} load={() => settingText(bucket, "policy").then(showPolicy)} />
+      <Setting title={w.cors} load={() => setting(bucket, "cors").then(showCORS)} />
+    </div>
     <List global title={w.rules} none={w.noRules} create={[addRule(bucket)]} load={async () => (await rulesOf(bucket)).map((r) => ruleRow(bucket, r))}
       columns={[[w.name], [w.state, "p2"], [w.effect, "tall reason"]]} />
     <List global title={tagWords.tags} none={w.noTags} create={[setTag(bucket)]} load={() => tagRows(bucket)}

@@ -5,9 +5,10 @@ import { findClass } from "../data/classes.ts";
 import { cloud } from "../data/cloud.ts";
 import { money } from "../data/money.ts";
 import type { Class } from "../data/types.gen.ts";
-import { quotaLabels } from "../forms/classes.tsx";
-import { accountLinkForm, appointTeacherForm, removeTeacher } from "../forms/teachers.tsx";
+import { quotaLabels, settingsForm } from "../forms/classes.tsx";
+import { accountLinkForm, appointTeacherForm, inviteTeacherForm, removeTeacher } from "../forms/teachers.tsx";
 import { Link } from "../parts/cells.tsx";
+import { FormButton } from "../parts/form-button.tsx";
 import { Facts, Panel, type Fact } from "../parts/layout.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { count, dateOnly } from "../words.ts";
@@ -48,9 +49,11 @@ export function ClassSettings({ of: c }: { of: Class }): VNode {
   ];
   return (
     <>
-      <Panel title={w.limits}><Facts of={facts} /></Panel>
+      <Panel title={w.limits} more={<span class="push row"><FormButton label={w.change} form={() => settingsForm(c, isOperator())} /></span>}>
+        <Facts of={facts} />
+      </Panel>
       <List global polled title={teacherWords.title} none={teacherWords.none} columns={[[teacherWords.account]]}
-        load={() => teacherRows(c.name)} create={isOperator() ? [appointTeacherForm(c)] : []} />
+        load={() => teacherRows(c.name)} create={isOperator() ? [inviteTeacherForm(c.name), appointTeacherForm(c)] : []} />
     </>
   );
 }

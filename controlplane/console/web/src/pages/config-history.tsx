@@ -13,7 +13,7 @@ import { Id, Link, When } from "../parts/cells.tsx";
 import { Head } from "../parts/head.tsx";
 import { List, type Row } from "../parts/list.tsx";
 import { ErrorMessage, Part } from "../parts/parts.tsx";
-import { moment } from "../words.ts";
+import { dateTime, moment } from "../words.ts";
 import { configWords as w } from "../words/config.ts";
 import { Recording, stateOf } from "./config.tsx";
 
@@ -31,7 +31,7 @@ export const RecordedResources = (): VNode => (
   <>
     <Head />
     <Recording />
-    <List title={w.history.title} none={w.history.none} load={recordedRows} columns={[[w.resource], [w.type, "p2"], [w.history.deleted]]} />
+    <List byName title={w.history.title} none={w.history.none} load={recordedRows} columns={[[w.resource], [w.type, "p2"], [w.history.deleted]]} />
   </>
 );
 
@@ -41,7 +41,7 @@ function Entry({ item, previous }: { item: Item; previous: Item | undefined }): 
   const status = item.configurationItemStatus, settings = settingsOf(item), at = new Date(item.configurationItemCaptureTime * 1000);
   const changes = previous && status === "OK" ? changesOf(settingsOf(previous), settings) : [];
   return (
-    <Part title={w.history.events[status] ?? status} more={<span class="quiet">{moment(at)}</span>}>
+    <Part title={w.history.events[status] ?? status} more={<time class="quiet" title={moment(at)}>{dateTime(at)}</time>}>
       {changes.length > 0 && (
         <table class="table comparison">
           <thead><tr><th>{w.history.setting}</th><th>{w.history.before}</th><th>{w.history.after}</th></tr></thead>

@@ -1,4 +1,5 @@
 /** The cost report. The address keeps its period, its grouping, and the operator's choice of a class or an account. */
+import { Coins, TrendingUp } from "lucide";
 import type { VNode } from "preact";
 import { useCloud } from "../data/cloud.ts";
 import {
@@ -10,10 +11,12 @@ import { allocationTags } from "../forms/costs.ts";
 import { useAnswer } from "../parts/answer.ts";
 import { FormButton } from "../parts/form-button.tsx";
 import { Head } from "../parts/head.tsx";
+import { Tile } from "../parts/layout.tsx";
 import { Field, Part, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { setQuery, useRoute } from "../parts/route.ts";
 import { Share } from "../parts/share.tsx";
 import { useSorted } from "../parts/sorted.tsx";
+import { dateOnly } from "../words.ts";
 import { costWords as w, transferWords } from "../words/costs.ts";
 import { CostChart } from "./costs-chart.tsx";
 
@@ -108,13 +111,14 @@ function Results({ query }: { query: Query }): VNode {
   if (report === undefined) return <ErrorMessage of={failure} />;
   if (report.rows.length === 0) return <p class="quiet">{w.none}</p>;
   const { currency, forecast } = report, groups = totalsOf(report), total = totalOf(groups);
+  const lastNoon = new Date(`${lastDay(query)}T12:00`); // local, so that it names the same day in every time zone
   const download = (): void => run(async () => save(`usage-${query.start}-${lastDay(query)}.csv`, await exportReport(report)));
   return (
     <>
-      <dl class="facts">
-        <dt>{w.total}</dt><dd><b>{money(total, currency)}</b></dd>
-        {forecast !== undefined && <><dt>{w.forecastUntil(lastDay(query))}</dt><dd>{money(forecast, currency)}</dd></>}
-      </dl>
+      <div class="tiles">
+        <Tile title={w.total} icon={Coins} value={money(total, currency)} />
+        {forecast !== undefined && <Tile title={w.forecastUntil(dateOnly(lastNoon))} icon={TrendingUp} value={money(forecast, currency)} />}
+      </div>
       <CostChart report={report} groups={groups.map((g) => g.group)} />
       <Part title={w.breakdown} more={<button class="btn small push" disabled={busy} onClick={download}>{w.export}</button>}>
         <ErrorMessage of={error} />

@@ -3,7 +3,9 @@ import type { ComponentChildren, VNode } from "preact";
 import { useState } from "preact/hooks";
 import { ec2, type Node } from "../data/api.ts";
 import { cloud, useCloud, type Instance } from "../data/cloud.ts";
+import { useLoaded } from "../data/hooks.ts";
 import { hostLink } from "../data/hosts.ts";
+import { networkNamesOf } from "../data/network-names.ts";
 import { noteKeys } from "../data/notes.ts";
 import { stackName, stackPage } from "../data/stack-values.ts";
 import { Link } from "../parts/cells.tsx";
@@ -72,10 +74,13 @@ const setTag = (i: Instance, key: string) => (value: string) =>
 
 const Row = ({ name, children }: { name: string; children: ComponentChildren }): VNode => <><dt>{name}</dt><dd class="setting">{children}</dd></>;
 
-const found = (page: string, id: string): VNode => <a class="id" href={`${page}?find=${id}`}>{id}</a>;
+/** A link to a resource by its name, followed by its ID. */
+function NamedLink({ to, id, name = "" }: { to: string; id: string; name: string | undefined }): VNode {
+  return name === "" ? <a class="id" href={to}>{id}</a> : <><a class="name" href={to}>{name}</a><span class="id">{id}</span></>;
+}
 
 function ImageName({ id, image }: { id: string; image: Node | null | undefined }): VNode {
-  if (image === undefined) return found("/images", id);
+  if (image === undefined) return <a class="id" href={`/images?find=${id}`}>{id}</a>;
   if (image === null) return <><span class="id">{id}</span><span class="quiet">{f.imageGone}</span></>;
 
   const page = "mica:snapshot-of" in image.tags() ? `/instances/${image.tags()["mica:snapshot-of"]}/snapshots` : `/images?find=${id}`;
@@ -88,6 +93,8 @@ export function Details({ i, image }: { i: Instance; image: Node | null | undefi
   const host = c.hostsByID.get(c.hostOf.get(i.id) ?? "");
   const stack = i.tags["aws:cloudformation:stack-id"];
   const group = i.tags["aws:autoscaling:groupName"];
+  const [names] = useLoaded(() => networkNamesOf(i), [i.subnet, i.groups.join(), c.rest], { keep: true });
+  const link = (to: string, id: string): VNode => <NamedLink to={to} id={id} name={names?.get(id)} />;
   return (
     <Panel title={pageWords.instance.facts}>
       <dl class="facts details">
@@ -97,9 +104,9 @@ export function Details({ i, image }: { i: Instance; image: Node | null | undefi
         <Row name={f.image}><ImageName id={i.image} image={image} /></Row>
         <Row name={f.id}><span class="id">{i.id}</span><Copy text={() => i.id} /></Row>
         <Row name={f.zone}>{i.zone}</Row>
-        {i.vpc !== "" && <Row name={f.vpc}>{found("/network/vpcs", i.vpc)}</Row>}
-        {i.subnet !== "" && <Row name={f.subnet}>{found("/network/subnets", i.subnet)}</Row>}
-        {i.groups.length > 0 && <Row name={f.groups}>{i.groups.map((id) => <a key={id} class="id" href={`/network/${id}`}>{id}</a>)}</Row>}
+        {i.vpc !== "" && <Row name={f.vpc}>{link(`/network/vpcs?find=${i.vpc}`, i.vpc)}</Row>}
+        {i.subnet !== "" && <Row name={f.subnet}>{link(`/network/subnets?find=${i.subnet}`, i.subnet)}</Row>}
+        {i.groups.length > 0 && <Row name={f.groups}>{i.groups.map((id) => <span key={id} class="setting">{link(`/network/${id}`, id)}</span>)}</Row>}
         {stack !== undefined && <Row name={f.stack}><Link to={stackPage(stack)} name={stackName(stack)} /></Row>}
         {group !== undefined && <Row name={f.group}><Link to={`/scaling/${i.region}/${encodeURIComponent(group)}`} name={group} /></Row>}
         <Row name={f.launched}><time title={moment(i.since)}>{dateTime(i.since)}</time></Row>

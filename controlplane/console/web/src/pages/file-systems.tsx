@@ -12,24 +12,28 @@ import { Head } from "../parts/head.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { PageActions } from "../parts/page-actions.tsx";
 import { Command, ErrorMessage } from "../parts/parts.tsx";
+import { ProblemsOf } from "../parts/problems.tsx";
 import { Status } from "../parts/status.tsx";
 import { pageWords } from "../words/pages.ts";
 import { fileWords as w } from "../words/file-systems.ts";
 import { bytes } from "../words/sizes.ts";
 import { tagWords } from "../words/tags.ts";
 
+/** The size is the text of a tag, such as "20GiB". */
+const shownSize = (f: FileSystem): string => sizeOf(f).replace(/(\d)([a-z])/i, "$1 $2");
+
 function fileSystemRow(f: FileSystem): Row {
   const id = f.FileSystemId, name = f.Name || id;
   const run = (): Promise<unknown> => efs(regionOf(f), "DELETE", `file-systems/${id}`);
   return {
-    id, cells: [<Link to={pageOf(f)} name={name} />, <Id of={id} />, <Size of={f.SizeInBytes.Value} />, sizeOf(f),
+    id, cells: [<Link to={pageOf(f)} name={name} />, <Id of={id} />, <Size of={f.SizeInBytes.Value} />, shownSize(f),
       <Status is={f.LifeCycleState} />, String(f.NumberOfMountTargets)],
     actions: [formAction(w.grow, () => growFileSystem(f)), { name: pageWords.lists.delete, sure: w.goes(name), run }],
   };
 }
 
 export const FileSystemList = (): VNode => (
-  <List main title={w.title} none={w.none} create={[createFileSystem]} load={async (r) => (await listFileSystems(r)).map(fileSystemRow)}
+  <List main byName title={w.title} none={w.none} create={[createFileSystem]} load={async (r) => (await listFileSystems(r)).map(fileSystemRow)}
     columns={[[w.name], ["ID", "p3"], [w.used], [w.size, "p2"], [w.state, "p2"], [w.targets, "p3"]]} />
 );
 
@@ -53,11 +57,12 @@ export function FileSystemPage({ region, id }: { region: string; id: string }): 
           { label: tagWords.set, form: () => setTagForm(asTagged(f)) },
         ]} />
       </Head>
+      <ProblemsOf subject={f.FileSystemId} />
       <dl class="facts">
-        <dt>ID</dt><dd>{f.FileSystemId}</dd>
+        <dt>ID</dt><dd><Id of={f.FileSystemId} /></dd>
         <dt>{w.state}</dt><dd><Status is={f.LifeCycleState} /></dd>
         <dt>{w.used}</dt><dd>{bytes(f.SizeInBytes.Value)}</dd>
-        <dt>{w.size}</dt><dd>{sizeOf(f)}</dd>
+        <dt>{w.size}</dt><dd>{shownSize(f)}</dd>
         <dt>{w.key}</dt><dd>{f.KmsKeyId ?? w.unencrypted}</dd>
         <dt>{w.tags}</dt><dd>{f.Tags.map((t) => `${t.Key}=${t.Value}`).join(", ")}</dd>
       </dl>

@@ -86,7 +86,7 @@ export function AllInstances(): VNode {
             <input class="input narrow" type="search" value={find} placeholder={list.filter} aria-label={list.filter}
               onInput={(e) => setQuery("find", e.currentTarget.value)} />
             <span class="push row">
-              <span class="quiet" role="status">{list.match(rows.length)}</span><span class="p2"><Copy text={table}>{list.csv}</Copy></span>
+              <span class="quiet matches" role="status">{list.match(rows.length)}</span><span class="p2"><Copy text={table}>{list.csv}</Copy></span>
             </span>
           </div>
         </div>

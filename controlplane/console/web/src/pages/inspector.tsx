@@ -18,6 +18,7 @@ import { Pager } from "../parts/pager.tsx";
 import { ErrorMessage } from "../parts/parts.tsx";
 import { useRoute } from "../parts/route.ts";
 import { pageWords } from "../words/pages.ts";
+import { natural } from "../words.ts";
 import { inspectorWords as w } from "../words/inspector.ts";
 
 /** The server computes the findings for each request, so these pages poll less often than others. */
@@ -33,7 +34,8 @@ function countOf(s: Scan, severity: string): string {
   return s.status === "scanned" ? `${n}` : n > 0 ? `${n}+` : w.scan.unknown;
 }
 
-const worstFirst = (a: Scan, b: Scan): number => severities.map((s) => (b.counts[s] ?? 0) - (a.counts[s] ?? 0)).find(Boolean) ?? 0;
+const worstFirst = (a: Scan, b: Scan): number =>
+  severities.map((s) => (b.counts[s] ?? 0) - (a.counts[s] ?? 0)).find(Boolean) ?? natural(nameOf(a.id), nameOf(b.id));
 
 async function settingRows(region: string): Promise<Row[]> {
   const on = await isEnabled(region), run = () => inspector(region, on ? "disable" : "enable", { resourceTypes: ["EC2"] });

@@ -57,7 +57,7 @@ export function Instances(): VNode {
         <div class="tools">
           <div class="row wrap">
             <input class="input narrow" type="search" value={find} placeholder={w.filter} aria-label={w.filter} onInput={(e) => setQuery("find", e.currentTarget.value)} />
-            <span class="push row"><span class="quiet" role="status">{(c.loaded || shown.length > 0) && w.match(shown.length)}</span>{menu}<span class="p2"><Copy text={() => instancesAsCSV(shown)}>{w.csv}</Copy></span></span>
+            <span class="push row"><span class="quiet matches" role="status">{(c.loaded || shown.length > 0) && w.match(shown.length)}</span>{menu}<span class="p2"><Copy text={() => instancesAsCSV(shown)}>{w.csv}</Copy></span></span>
           </div>
           <div class="tray" hidden={selected.length === 0}>
             <b>{w.selected(selected.length)}</b>

@@ -29,6 +29,7 @@ function row(region: string, t: Node): Row {
 }
 
 export const LaunchTemplates = (): VNode => (
-  <List main title={w.title} none={w.none} columns={[["Name"], ["ID", "p2"], ["Version", "num p2"], ["Age", "p2"]]}
+  <List main byName title={w.title} none={w.none} columns={[["Name"], ["ID", "p2"], ["Version", "num p2"], ["Age", "p2"]]}
+    more={<a class="btn push" href="/launch">{w.create}</a>}
     load={async (region) => (await ec2(region, "DescribeLaunchTemplates")).list("launchTemplates").map((t) => row(region, t))} />
 );

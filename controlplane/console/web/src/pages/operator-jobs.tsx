@@ -22,7 +22,7 @@ const tabs = [
 
 /** `children` are the tab's buttons. */
 export const MaintenanceHead = ({ tab, children }: { tab: (typeof tabs)[number][1]; children: ComponentChildren }): VNode => (
-  <div class="stack">
+  <div class="stack sibling-pages">
     <Head><span class="push row wrap">{children}</span></Head>
     <Tabs label={w.tabs.label} tabs={tabs} current={tab} />
   </div>

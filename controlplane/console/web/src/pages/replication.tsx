@@ -79,8 +79,9 @@ function Summary({ of }: { of: Replication }): VNode {
         <Tile title={w.tiles.recoverable} icon={ShieldCheck} value={count(recoverable)} unit={w.of(all.length)}
           share={all.length === 0 ? undefined : recoverable / all.length} fullIsGood note={w.late(all.filter((s) => s.late === true).length)} />
         <Tile title={w.tiles.lag} icon={Clock} value={oldest === undefined ? "–" : since(new Date(oldest))} note={w.lagNote} />
-        <Tile title={w.tiles.every} icon={Repeat} value={of.interval_seconds === 0 ? w.byTag : interval(of.interval_seconds)} note={w.tagNote} />
-        <Tile title={w.tiles.failover} icon={LifeBuoy} value={w.mode(of.automatic)} note={w.bandwidth(of.bandwidth_kib ?? 0)} />
+        <Tile title={w.tiles.every} icon={Repeat} value={of.interval_seconds === 0 ? w.byTag : interval(of.interval_seconds)}
+          note={`${w.tagNote}. ${w.bandwidth(of.bandwidth_kib ?? 0)}.`} />
+        <Tile title={w.tiles.failover} icon={LifeBuoy} value={w.mode(of.automatic)} note={w.modeNote(of.automatic)} />
       </div>
       {of.unguarded !== undefined && (
         <div class="notice warn"><div><p>{w.unguarded(of.unguarded)}</p><Command text="systemctl enable --now mica-guardian" /></div></div>

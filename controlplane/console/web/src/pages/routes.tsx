@@ -25,7 +25,7 @@ const tableRows = resourceRows("table", (t, label) => ({
 
 export const RouteTables = (): VNode => (
   <List
-    main title={net.table.title} none={net.table.none} create={[createTableForm]} load={tableRows}
+    main byName title={net.table.title} none={net.table.none} create={[createTableForm]} load={tableRows}
     columns={[["Name"], ["ID", "p3"], ["VPC", "long"], ["Routes", "num p2"], ["Used by", "p2"]]}
   />
 );

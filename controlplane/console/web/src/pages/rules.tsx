@@ -4,6 +4,7 @@ import { useEffect, useState } from "preact/hooks";
 import { ec2, filtered, type Node, type Params } from "../data/api.ts";
 import { useCloud } from "../data/cloud.ts";
 import { membersOf, sharedWarning } from "../data/groups.ts";
+import { sortedBy } from "../data/sorting.ts";
 import { isDualStack } from "../data/ipv6.ts";
 import { covers, ipv6Only, overlap, type Rule } from "../data/rules.ts";
 import { permission } from "../data/security-groups.ts";
@@ -106,7 +107,8 @@ export function Group({ id }: { id: string }): VNode {
   });
   if (group === null) return <p>{w.missing(id)}</p>;
   if (group === undefined) return <ErrorMessage of={error} />;
-  const members = membersOf(id), warning = members.length === 1 ? "" : sharedWarning(id);
+  const members = sortedBy(membersOf(id), (i) => i.name);
+  const warning = members.length === 1 ? "" : sharedWarning(id);
   const add = (egress: boolean) => (rule: NewRule): Promise<void> => change(() => {
     const action = egress ? "AuthorizeSecurityGroupEgress" : "AuthorizeSecurityGroupIngress";
     return ec2(group.region, action, { GroupId: id, ...permission(rule.protocol, rule.ports, rule.peer, rule.note || undefined) });

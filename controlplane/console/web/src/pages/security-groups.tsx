@@ -61,14 +61,14 @@ const aclRows = resourceRows("acl", (a, label) => ({
 
 export const SecurityGroups = (): VNode => (
   <List
-    main title={w.many} none={w.none} create={[createGroupForm]} load={groupRows}
+    main byName title={w.many} none={w.none} create={[createGroupForm]} load={groupRows}
     columns={[["Name"], ["ID", "p4"], ["Description", "p3"], ["Inbound rules", "p2"], ["Used by", "long"], ["VPC", "p2"]]}
   />
 );
 
 export const NetworkACLs = (): VNode => (
   <List
-    main title={pageWords.rules.acls} none={net.acl.none} create={[createACLForm]} load={aclRows}
+    main byName title={pageWords.rules.acls} none={net.acl.none} create={[createACLForm]} load={aclRows}
     columns={[["Name"], ["ID", "p3"], ["Associated with"], ["VPC", "p2"]]}
   />
 );

@@ -7,7 +7,7 @@ import { openForm } from "../parts/form.ts";
 import { Mark } from "../parts/mark.tsx";
 import { Menu } from "../parts/menu.tsx";
 import { Part } from "../parts/parts.tsx";
-import { count, words } from "../words.ts";
+import { words } from "../words.ts";
 import { pageWords } from "../words/pages.ts";
 import { failoverWords, hostFormWords } from "../words/host-pages.ts";
 
@@ -25,7 +25,10 @@ export function Servers({ of }: { of: ClusterState }): VNode | null {
         <li key={s.ID} class="removable">
           <b class="name" title={`${s.ID}, ${s.Version}`}>{s.Name || s.ID}</b>
           <span class="row"><Mark is={!s.Healthy ? "failed" : s.Leader ? "done" : "running"} />{w.roles[role(s)]}{s.Witness && `, ${w.witness}`}{s.Leader && <span class="faint">{w.term(of.Term)}</span>}</span>
-          <span class="num">{count(s.Last)}<span class="faint"> {w.behind(Math.max(0, of.Commit - s.Last))}</span></span>
+          <span class="row wrap">
+            <span class="id p2">{s.Address}</span>
+            <span class="push faint">{w.position(s.Last, Math.max(0, of.Commit - s.Last))}</span>
+          </span>
           <Menu label={words.actionsOf(s.Name || s.ID)} items={[
             !s.Healthy && { name: `${failoverWords.buckets}…`, run: () => openForm(bucketFailoverForm(s)) },
             { name: `${hostFormWords.remove}…`, danger: true, run: () => openForm(removeServerForm(s)) },

@@ -12,10 +12,18 @@ import { hasWords } from "../words.ts";
 import { tagWords as w } from "../words/tags.ts";
 
 function row(r: Tagged): Row {
-  const [, , service, region, , ...name] = r.ResourceARN.split(":");
+  const [, , service, region, , ...path] = r.ResourceARN.split(":");
+  const resource = path.join(":");
+  const name = r.Tags.find((t) => t.Key === "Name")?.Value ?? "";
+  const tags = r.Tags.map((t) => <><span class="tag">{t.Key}={t.Value}</span>{" "}</>);
   return {
     id: r.ResourceARN,
-    cells: [<span title={r.ResourceARN}>{name.join(":")}</span>, r.Tags.map((t) => `${t.Key}=${t.Value}`).join(", "), service, region],
+    cells: [
+      <div title={r.ResourceARN}>{name !== "" && <p>{name} </p>}<p class="id">{resource}</p></div>,
+      <span class="tags">{tags}</span>,
+      service,
+      region,
+    ],
     actions: [formAction(w.set, () => setTagForm([r])), formAction(w.remove, () => removeTagsForm([r]))],
   };
 }
@@ -50,7 +58,7 @@ export function Tags(): VNode {
         ))}
         <button class="btn">{w.search}</button>
       </form>
-      <List global key={JSON.stringify([key, value, type])} title={w.title} none={w.none} create={[tagByARN]} load={async () => (await find()).map(row)}
+      <List global byName key={JSON.stringify([key, value, type])} title={w.title} none={w.none} create={[tagByARN]} load={async () => (await find()).map(row)}
         columns={[[w.resource, "tall reason"], [w.tags, "tall reason"], [w.service, "p2"], ["Region", "p3"]]} />
     </>
   );

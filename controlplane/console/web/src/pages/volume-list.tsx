@@ -36,6 +36,6 @@ async function volumeRows(region: string): Promise<Row[]> {
 }
 
 export const VolumeList = (): VNode => (
-  <List main title={w.volumes} none={w.noVolumes} create={[createVolumeForm]} load={volumeRows}
+  <List main byName title={w.volumes} none={w.noVolumes} create={[createVolumeForm]} load={volumeRows}
     columns={[["Name"], ["ID", "p3"], ["Size"], ["Type", "p3"], ["State", "p2"], ["Attached to", "p2"], ["Age", "p3"]]} />
 );

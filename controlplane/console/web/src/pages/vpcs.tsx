@@ -21,7 +21,7 @@ const row = (vpc: Resource): Row => ({
 
 export const Vpcs = (): VNode => (
   <List
-    main title={net.vpc.title} none={pageWords.network.none}
+    main byName title={net.vpc.title} none={pageWords.network.none}
     columns={[["Name"], ["ID", "p2"], ["CIDR blocks", "long"], ["IPv6 blocks", "p2"], ["Region", "p2"]]}
     more={<span class="push row"><FormButton main label={net.vpc.create} form={vpcWizard} /></span>}
     load={async (region) => (await describe(region, "vpc")).map(row)}

@@ -50,6 +50,8 @@ interface Props {
   readonly polled?: boolean | number;
   /** The rows are one page of many, so filtering or sorting them would mislead. */
   readonly paged?: boolean;
+  /** The API returns the rows in the order of their random IDs, so the list sorts them by its first column. */
+  readonly byName?: boolean;
 }
 
 /** The name of the URL parameter that holds a list's filter. */
@@ -76,7 +78,9 @@ function withRegion(columns: Props["columns"], load: Props["load"]): readonly [P
   return [[...columns, ["Region", "p2"]], async (region) => (await load(region)).map((row) => ({ ...row, cells: [...row.cells, region] }))];
 }
 
-export function List({ title, main = false, none, columns: own, load: loadOwn, more, create = [], global = false, polled = false, paged = false }: Props): VNode {
+export function List(props: Props): VNode {
+  const { title, main = false, none, columns: own, load: loadOwn, more, create = [] } = props;
+  const { global = false, polled = false, paged = false, byName = false } = props;
   const c = useCloud();
   const [rows, setRows] = useState<readonly Row[] | null>(null);
   const [changes, count] = useState(0);
@@ -102,7 +106,8 @@ export function List({ title, main = false, none, columns: own, load: loadOwn, m
   const shown = useMemo(() => {
     const has = hasWords(find), by = columns.findIndex(([heading]) => heading === sort.replace(/^-/, ""));
     const matches = (rows ?? []).map((row) => ({ ...row, texts: row.cells.map(textOf) })).filter((row) => has(`${row.id} ${row.texts.join(" ")}`));
-    return by < 0 ? matches : sortedBy(matches, (row) => valueOf(row.cells[by]), sort.startsWith("-"));
+    const usual = byName ? sortedBy(matches, (row) => valueOf(row.cells[0])) : matches;
+    return by < 0 ? usual : sortedBy(usual, (row) => valueOf(row.cells[by]), sort.startsWith("-"));
   }, [rows, find, sort]);
   const selected = shown.filter((row) => chosen.has(row.id)); // hidden rows are never selected
   const common = (selected[0]?.actions ?? []).filter((action) => action.singleRow !== true && selected.every((row) => row.actions.some((x) => x.name === action.name)));
@@ -116,8 +121,10 @@ export function List({ title, main = false, none, columns: own, load: loadOwn, m
     return { ...all, run: () => all.run().finally(() => choose([])) };
   };
   const button = (action: Action, kind: string): VNode => <button key={action.name} class={kind} disabled={busy} onClick={() => act(action)}>{action.name}</button>;
+  // If one row needs a menu, all rows have one, so that the column looks even.
+  const hasMenus = rows?.some((row) => row.actions.length > 1) === true;
   const actionsOf = (actions: readonly Action[], of: string): ComponentChildren => {
-    if (actions.length <= 1) return actions.map((action) => button(action, "btn plain small"));
+    if (!hasMenus || actions.length === 0) return actions.map((action) => button(action, "btn plain small"));
     const items = actions.map((action) => ({ name: action.name, danger: action.sure !== undefined, disabled: busy, run: () => act(action) }));
     return <Menu label={words.actionsOf(of)} items={items} />;
   };
@@ -144,7 +151,7 @@ export function List({ title, main = false, none, columns: own, load: loadOwn, m
       {tools && (
         <div class="row wrap">
           <input class="input narrow" type="search" value={find} placeholder={w.filter} aria-label={`${w.filter}: ${title}`} onInput={(e) => filter(e.currentTarget.value)} />
-          <span class="push row"><span class="quiet" role="status">{w.match(shown.length)}</span>{menu}<span class="p2"><Copy text={() => csv([only(columns.map(([heading]) => heading)), ...shown.map((row) => only(row.texts))])}>{w.csv}</Copy></span></span>
+          <span class="push row"><span class="quiet matches" role="status">{w.match(shown.length)}</span>{menu}<span class="p2"><Copy text={() => csv([only(columns.map(([heading]) => heading)), ...shown.map((row) => only(row.texts))])}>{w.csv}</Copy></span></span>
         </div>
       )}
       {selected.length > 0 && (

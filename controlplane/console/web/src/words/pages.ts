@@ -304,6 +304,7 @@ export const pageWords = {
   templates: {
     title: "Launch templates",
     none: "No launch templates. You can save one from the launch form.",
+    create: "Create in the launch form",
     launch: "Launch instance",
     save: "Save as launch template",
     name: "Launch template name",
@@ -329,7 +330,7 @@ export const pageWords = {
     witness: "witness",
     holds: (address: string) => `Holds the API address ${address}`,
     term: (n: number) => `term ${count(n)}`,
-    behind: (n: number) => (n === 0 ? "up to date" : `${plural(n, "entry", "entries")} behind`),
+    position: (last: number, behind: number) => `At entry ${count(last)}, ${behind === 0 ? "up to date" : `${count(behind)} behind`}`,
     alone: "This is a standalone server, not part of a cluster.",
     lost: "This server cannot reach a quorum, so it cannot report the cluster's status. Try the console of another server.",
   },

@@ -16,6 +16,7 @@ export const replicationWords = {
   byTag: "By tag",
   tagNote: "The tag mica:replicate sets an instance's own interval",
   mode: (automatic: boolean): string => (automatic ? "Automatic" : "Manual"),
+  modeNote: (automatic: boolean): string => (automatic ? "Mica starts the replicas of a lost host" : "You decide when a host is lost"),
   bandwidth: (kib: number) => (kib === 0 ? "No bandwidth limit" : `Each host sends at most ${count(kib / 1024)} MiB/s`),
   unguarded: (hosts: readonly string[]) => `Failover stays manual on ${hosts.join(", ")}. Run this command there:`,
   unlimited: (hosts: readonly string[]) => `The bandwidth limit does not apply to ${hosts.join(", ")}. Upgrade Mica there.`,

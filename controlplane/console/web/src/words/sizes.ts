@@ -2,7 +2,10 @@ import { count } from "../words.ts";
 
 export function bytes(n: number): string {
   const power = Math.min(4, Math.floor(Math.log2(Math.max(n, 1)) / 10));
-  return power === 0 ? `${n} B` : `${(n / 1024 ** power).toFixed(1)} ${"KMGT".charAt(power - 1)}iB`;
+  if (power === 0) return `${n} B`;
+
+  const rounded = Number((n / 1024 ** power).toFixed(1));
+  return `${rounded} ${"KMGT".charAt(power - 1)}iB`;
 }
 
 /** Formats an instance's memory without rounding. */
