@@ -199,3 +199,26 @@ func TestSlots(t *testing.T) {
 		t.Fatalf("ended: %+v holds %d MiB", r, total())
 	}
 }
+
+// A loop adds new hosts to the index, up to two seconds after they have registered.
+func TestHostsTakeGuestsBeforeTheyAreIndexed(t *testing.T) {
+	const hosts = maxHostsToScan + 6
+	db := fleet(t, 2, scheduler.Policy{})
+	err := db.Update(t.Context(), store.Meta{}, func(tx *store.Tx) error {
+		for n := range hosts {
+			h := &model.Host{ID: fmt.Sprint("new-", n), Region: "r", Zone: "ra", Arch: "x86_64", Up: true, VCPUs: 4, MemoryMiB: 4096}
+			if err := store.Hosts.Put(tx, h); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	request := scheduler.Request{Zones: []string{"ra"}, Arch: "x86_64", VCPUs: 1, MemoryMiB: 2048, Min: hosts, Max: hosts}
+	if p, why := scheduler.Place(View(db.Stale(), "r", scheduler.Policy{}), request); len(p.Assignments) != hosts {
+		t.Errorf("the launch was refused: %s", why)
+	}
+}

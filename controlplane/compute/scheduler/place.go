@@ -12,10 +12,9 @@ import (
 // These constants limit the work of a search. DESIGN.md explains why Place still refuses a request only if it does not
 // fit.
 const (
-	indexCandidates   = 8    // unused hosts from an index that are compared for each boot
-	searchLimit       = 2048 // hosts examined before the search stops, if Request.Min boots are placed
-	refusalSampleSize = 1000 // hosts examined to explain a refusal
-	maxRacks          = 16   // racks tried for a cluster placement group
+	indexCandidates = 8    // unused hosts from an index that are compared for each boot
+	searchLimit     = 2048 // hosts examined before the search stops, if Request.Min boots are placed
+	maxRacks        = 16   // racks tried for a cluster placement group
 )
 
 // Place chooses hosts in one zone for the boots of a request. It places r.Max boots if it can, and otherwise as many as
@@ -24,12 +23,30 @@ const (
 // Among the zones with enough capacity, it prefers zones with reserved slots, and then the zone with the least loaded
 // host, so that instances spread over the zones. The same view and request always give the same result.
 func Place(v View, r Request) (Placement, Explanation) {
+	p := newPlacer(v, r)
+	placement, why := p.place()
+	if len(placement.Assignments) > 0 || !p.indexed {
+		return placement, why
+	}
+
+	// The index lacks the hosts that have become usable in the last few seconds, so only the hosts' rows can justify a refusal.
+	// They also explain it, whereas the index leaves out most unsuitable hosts.
+	p = newPlacer(v, r)
+	p.mustScan = true
+	return p.place()
+}
+
+func newPlacer(v View, r Request) *placer {
 	p := &placer{Hosts: v.Hosts, Policy: v.Policy, request: &r, explanation: Explanation{Wanted: r.Min, Strategy: cmp.Or(v.Policy.Strategy, Spread)}}
 	p.prepareDedicatedCores()
 	if r.Group != nil {
 		p.group = r.Group.usage()
 	}
+	return p
+}
 
+func (p *placer) place() (Placement, Explanation) {
+	r := p.request
 	best := Placement{}
 	for _, z := range p.candidateZones() {
 		assigned := p.placeInZone(z)
@@ -43,7 +60,6 @@ func Place(v View, r Request) (Placement, Explanation) {
 
 	p.explanation.Placeable = len(best.Assignments)
 	if p.explanation.Placeable < r.Min || p.explanation.Placeable == 0 {
-		p.explainRefusal()
 		return Placement{}, p.explanation
 	}
 
@@ -62,6 +78,7 @@ type placer struct {
 	group        *groupUsage // nil without a placement group
 	hugePagesMiB int         // the memory of each boot of a request with Cores
 	indexed      bool        // the hosts come from an index, which may be slightly out of date
+	mustScan     bool        // the index must not be used
 	explanation  Explanation
 }
 
@@ -114,7 +131,7 @@ func (p *placer) candidateZones() []*zone {
 // useIndex reports whether the request's hosts can be looked up in an index, and records that in p.indexed. A request
 // for dedicated cores cannot use the index, which leaves out hosts that have free cores but no shared capacity.
 func (p *placer) useIndex() bool {
-	if p.request.Hosts == nil && len(p.request.Zones) > 0 && p.request.Cores.Count == 0 {
+	if !p.mustScan && p.request.Hosts == nil && len(p.request.Zones) > 0 && p.request.Cores.Count == 0 {
 		_, p.indexed = p.Ordered(IndexQuery{Zone: p.request.Zones[0], Arch: p.request.Arch, Strategy: Spread})
 	}
 	return p.indexed
@@ -234,29 +251,6 @@ func (p *placer) allowedHosts() iter.Seq[Host] {
 			if h, ok := p.Get(id); ok && !yield(h) {
 				return
 			}
-		}
-	}
-}
-
-// explainRefusal examines a sample of all hosts to find out why a request was refused. That is needed after a search of
-// an index, which leaves out most unsuitable hosts.
-func (p *placer) explainRefusal() {
-	if !p.indexed {
-		return
-	}
-
-	room := p.explanation.Placeable
-	p.explanation = Explanation{Wanted: p.request.Min, Strategy: p.explanation.Strategy, Placeable: room}
-	for h := range p.All() {
-		if p.explanation.Hosts == refusalSampleSize {
-			p.explanation.Partial = true
-			break
-		}
-		p.explanation.Hosts++
-		if why := p.whyUnfit(&h); why != "" {
-			p.explanation.reject(why)
-		} else {
-			p.explanation.Fit++
 		}
 	}
 }

@@ -61,7 +61,6 @@ func (c *cloud) awaitHosts(ctx context.Context, hosts int) error {
 			return err
 		}
 		if strings.Count(list, "\tup\t") == hosts {
-			time.Sleep(5 * time.Second) // a large launch is refused right after the hosts have registered
 			return nil
 		}
 		time.Sleep(time.Second)
