@@ -9,6 +9,7 @@ import (
 	"unicode"
 
 	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -83,7 +84,7 @@ func (a *API) stopInstance(c *action.Call, i *model.Instance, in InstanceAction)
 	}
 
 	request := &gen.StopInstancesRequest{InstanceIds: []string{i.ID}, Force: &in.Force}
-	if _, err := a.Services.Run(c, "ec2:StopInstances", request); err != nil {
+	if err := a.runEvenIfSuspended(c, "ec2:StopInstances", request); err != nil {
 		return err
 	}
 
@@ -97,7 +98,7 @@ func (a *API) stopInstance(c *action.Call, i *model.Instance, in InstanceAction)
 }
 
 func (a *API) terminateInstance(c *action.Call, i *model.Instance, in InstanceAction) error {
-	_, err := a.Services.Run(c, "ec2:TerminateInstances", &gen.TerminateInstancesRequest{InstanceIds: []string{i.ID}})
+	err := a.runEvenIfSuspended(c, "ec2:TerminateInstances", &gen.TerminateInstancesRequest{InstanceIds: []string{i.ID}})
 	if err != nil || i.Effective() == model.WantTerminated {
 		return err
 	}
@@ -105,6 +106,16 @@ func (a *API) terminateInstance(c *action.Call, i *model.Instance, in InstanceAc
 	next := *store.Instances.Get(c.Tx, i.ID)
 	attributeToOperator(&next, "Server.OperatorTerminated", "The operator terminated the instance", in.Reason)
 	return store.Instances.Put(c.Tx, &next)
+}
+
+// runEvenIfSuspended runs an action without the authorization, which refuses every call in a suspended account. The action's own
+// checks still apply, and the account's audit trail records it.
+func (a *API) runEvenIfSuspended(c *action.Call, name string, in wire.Input) error {
+	handler, err := a.Services.Action(name)
+	if err != nil {
+		return err
+	}
+	return a.Services.RunAs(c, name, in, func() (wire.Output, error) { return handler.Call(c, in) })
 }
 
 // attributeToOperator replaces the state reason of EC2's action, which says that a user has asked for the change.
