@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -118,6 +119,13 @@ func summarize(all []Problem, idOf func(Problem) string) (out []Problem) {
 
 // namesShown is how many subjects a summary names.
 const namesShown = 5
+
+// CountIn returns the number of problems in the title of a summary.
+func CountIn(title string) int {
+	number, _, _ := strings.Cut(title, " ")
+	count, _ := strconv.Atoi(number) // summaryOf has written it
+	return count
+}
 
 func summaryOf(id string, group []Problem) Problem {
 	// The order of random IDs would look arbitrary.

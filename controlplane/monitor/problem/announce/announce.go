@@ -23,6 +23,8 @@ const (
 	settleTime = time.Minute
 	// clearTime is how long a problem must stay away before its end is announced, so that flapping makes no messages.
 	clearTime = 5 * time.Minute
+	// growthPause is the least time between two messages about a summary that grows slowly.
+	growthPause = time.Hour
 	// MaxSeen limits the table SeenProblems. The most severe problems get the free rows.
 	MaxSeen = 1000
 )
@@ -85,8 +87,12 @@ func planChanges(r store.Reader, current []problem.Problem, lasts func(id string
 		next.Gone = time.Time{}
 		due := hasTargets && !p.Muted && now.Sub(next.Since) >= settleTime
 		isNew := next.Announced.IsZero()
-		if due && (isNew || !problem.Severity(next.Severity).AtLeast(p.Severity)) {
-			next.Severity, next.Title, next.Announced = string(p.Severity), p.Title, now
+		moreSevere := isNew || !problem.Severity(next.Severity).AtLeast(p.Severity)
+		if due && (moreSevere || hasGrown(p, next, now)) {
+			if moreSevere {
+				next.Severity = string(p.Severity)
+			}
+			next.Title, next.Announced = p.Title, now
 			c.message.add(p, isNew)
 		}
 		if old == nil || next != *old {
@@ -100,6 +106,15 @@ func planChanges(r store.Reader, current []problem.Problem, lasts func(id string
 		}
 	}
 	return c
+}
+
+// hasGrown reports whether a summary has gained enough problems for another message. A summary that has doubled does not wait.
+func hasGrown(p problem.Problem, seen model.SeenProblem, now time.Time) bool {
+	if p.Count == 0 {
+		return false
+	}
+	announced := problem.CountIn(seen.Title)
+	return p.Count >= 2*announced || (p.Count > announced && now.Sub(seen.Announced) >= growthPause)
 }
 
 // planAbsent handles a recorded problem that the list lacks. It may last as a part of a summary.

@@ -2,6 +2,7 @@ package announce
 
 import (
 	"encoding/json"
+	"strconv"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -58,9 +59,24 @@ func TestAnnouncements(t *testing.T) {
 		during(time.Hour, "", a, b)
 		during(time.Hour, "Mica: critical: a is down", worse, b)
 		during(time.Hour, "", a, b)
-		during(time.Hour, "Mica: warning: 4 are down", a, b, testKind.OfMachine("d", "", ""), testKind.OfMachine("e", "", ""))
+
+		// A summary is sent again when it has doubled, or an hour after its last message if it has grown less.
+		several := func(n int) []problem.Problem {
+			all := []problem.Problem{a, b}
+			for len(all) < n {
+				all = append(all, testKind.OfMachine(strconv.Itoa(len(all)), "", ""))
+			}
+			return all
+		}
+		during(10*time.Minute, "Mica: warning: 4 are down", several(4)...)
+		during(30*time.Minute, "", several(5)...)
+		during(30*time.Minute, "Mica: warning: 5 are down", several(5)...)
+		during(pause, "Mica: warning: 10 are down", several(10)...)
+		during(2*time.Hour, "", several(6)...)
+		during(2*time.Hour, "", several(10)...)
+
 		during(time.Hour, "Mica: resolved: b is down", a)
-		during(time.Hour, "Mica: resolved: 4 are down, and 1 more")
+		during(time.Hour, "Mica: resolved: 10 are down, and 1 more")
 		if n := store.SeenProblems.Len(db.Stale()); n > 0 {
 			t.Errorf("%d rows remain", n)
 		}
