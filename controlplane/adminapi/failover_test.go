@@ -4,9 +4,11 @@ import (
 	"errors"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -160,5 +162,33 @@ func TestFailoverOfChosenInstances(t *testing.T) {
 	}
 	if o := c.status("h1"); o.Kept != 2 || o.Lost != nil {
 		t.Errorf("the old disks must not count as lost data: %+v", o)
+	}
+}
+
+func TestRemovalAfterAFailoverExplainsTheKeptDisk(t *testing.T) {
+	c := newTwoHosts(t, "")
+	c.launch("i-1", "web", "h1", "", 512)
+	c.powerOff("h1")
+	_, err := c.failOverH1(http.MethodPost, "")
+	require.NoError(t, err)
+
+	remove := func(method string) []copies.Item {
+		r := httptest.NewRequest(method, "/v1/hosts/h1?lost=true", nil)
+		r.SetPathValue("id", "h1")
+		out, err := c.losing("RemoveHost", c.removeHost)(r)
+		require.NoError(t, err)
+		return out.(HostChange).Loss
+	}
+	preview, result := remove(http.MethodGet), remove(http.MethodDelete)
+	if len(preview) != 1 || !preview[0].Kept || !preview[0].Lost() || !slices.Equal(preview, result) {
+		t.Fatalf("the preview is %+v and the result %+v, want only the kept disk", preview, result)
+	}
+
+	v := c.DB.Stale()
+	if kept := store.Volumes.Get(v, preview[0].ID); kept.State != model.VolumeError || !strings.Contains(kept.Fault, "before a failover") {
+		t.Errorf("the kept disk is %s: %s", kept.State, kept.Fault)
+	}
+	if root := store.Volumes.Get(v, "vol-i-1"); root.State != model.VolumeInUse || root.Fault != "" {
+		t.Errorf("the root volume is %s: %s", root.State, root.Fault)
 	}
 }

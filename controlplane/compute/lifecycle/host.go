@@ -313,6 +313,11 @@ func loseVolume(tx *store.Tx, id, host string) error {
 	lost.State, lost.Host, lost.From, lost.Made = model.VolumeError, "", "", false
 	lost.Missing, lost.Loading, lost.Base = false, false, ""
 	lost.Fault, lost.Restore = "the volume's host was lost, together with the data written there", ""
+	if item := copies.ItemOf(v); item.Kept && item.Kind == copies.Volume {
+		// The row stays, because the disk can still be regained if its machine joins again.
+		lost.Fault = "this old disk from before a failover was lost with its host; the volume that replaced it is not affected, " +
+			"so you can delete this volume"
+	}
 	return store.Volumes.Put(tx, lost)
 }
 

@@ -27,6 +27,9 @@ func describeOutcome(i copies.Item) string {
 	switch {
 	case i.Lost() && i.Kind == copies.Instance:
 		return "terminated, because its root volume has no other copy"
+	case i.Lost() && i.Kept && i.Kind == copies.Volume:
+		return "lost, with the last writes before its failover; the volume that replaced it is not affected, " +
+			"and this volume has the state error until its owner deletes it"
 	case i.Lost():
 		return "lost, because it has no other copy"
 	case i.Kind != copies.Instance:
