@@ -38,6 +38,8 @@ type Config struct {
 	// SignIn checks a password, and returns the user's identity. Its errors are *apierr.Error.
 	SignIn  func(ctx context.Context, in Login) (*action.Identity, error)
 	Preview Preview
+	// Selectors says what the tags in a form match.
+	Selectors Selectors
 	// Catalog reads the images that can be imported by name. Uploads holds uploaded disks until a host has imported them.
 	Catalog func() (catalog.Catalog, error)
 	Uploads *upload.Spool
@@ -108,6 +110,7 @@ func New(cfg Config) *Console {
 	mux.HandleFunc("POST "+prefix+"share/{region}", c.signed(c.shareObject))
 	mux.HandleFunc("POST "+prefix+"equivalent", c.signed(c.computing(c.equivalentOf)))
 	mux.HandleFunc("POST "+prefix+"plan/{region}", c.signed(c.computing(c.planLaunch)))
+	mux.HandleFunc("POST "+prefix+"matches/{region}", c.signed(c.computing(c.previewSelector)))
 	mux.HandleFunc("GET "+prefix+"most-cpus/{region}/{arch}", c.signed(c.mostCPUs))
 	mux.HandleFunc("GET "+prefix+"catalog", c.signed(c.listCatalog))
 	mux.HandleFunc("POST "+prefix+"upload/{region}", c.signed(c.uploadImage))

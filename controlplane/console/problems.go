@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/client/operator"
 	"github.com/micacloud/mica/controlplane/monitor/problem"
 )
@@ -46,9 +47,9 @@ func (c *Console) listProblems(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// visibleProblems removes the problems whose resources the user may not describe.
-func (c *Console) visibleProblems(r *http.Request, all []problem.Problem) []problem.Problem {
-	s, v := of(r), c.cfg.DB.Stale()
+// policyIdentity returns a request's user as the API would see it, for the evaluation of policies. It has no region.
+func policyIdentity(r *http.Request) action.Identity {
+	s := of(r)
 	who := s.identity(r)
 	who.Secure = r.TLS != nil
 	if address, zone, fromGuest := strings.Cut(who.From, "%vpc-"); fromGuest {
@@ -61,7 +62,12 @@ func (c *Console) visibleProblems(r *http.Request, all []problem.Problem) []prob
 	if s.Role != "" {
 		who.User = ""
 	}
+	return who
+}
 
+// visibleProblems removes the problems whose resources the user may not describe.
+func (c *Console) visibleProblems(r *http.Request, all []problem.Problem) []problem.Problem {
+	who, v := policyIdentity(r), c.cfg.DB.Stale()
 	return slices.DeleteFunc(all, func(p problem.Problem) bool {
 		who.Region = cmp.Or(p.Region, c.cfg.Regions[0])
 		allows := func(resource string) bool { return c.cfg.Allows(r.Context(), v, who, p.Needs, resource) }

@@ -34,6 +34,7 @@ func (s *serverProcess) serveConsolePages(ctx context.Context) {
 		Catalog: s.catalog, Uploads: s.uploads, CA: func() ([]byte, error) { return os.ReadFile(s.ca.File()) },
 		Preview: services.Preview{Registry: s.services.Registry}, IssuerReach: s.cfg.IssuerNetworks, EventReach: s.cfg.EventNetworks,
 		Allows:      s.services.Allows,
+		Selectors:   services.Selectors{Env: s.services},
 		RuleWarning: services.RuleWarnings(s.services), Audit: s.auditOperator, TakeLinkElsewhere: s.takeLinkElsewhere,
 		SignIn: func(ctx context.Context, in console.Login) (*action.Identity, error) {
 			return askLeader(ctx, socket, in)

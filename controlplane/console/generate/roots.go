@@ -25,6 +25,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/course"
 	"github.com/micacloud/mica/controlplane/services/iam"
 	"github.com/micacloud/mica/controlplane/services/jobs"
+	"github.com/micacloud/mica/controlplane/services/kit/selector"
 	"github.com/micacloud/mica/controlplane/state/consensus"
 	"github.com/micacloud/mica/controlplane/tenancy/accounts"
 	"github.com/micacloud/mica/hostagent/agent"
@@ -150,6 +151,8 @@ type roots struct {
 	ListedSession    console.ListedSession
 	News             console.News
 	LastStart        console.LastStart
+	SelectorPreview  selector.Preview
+	SelectorNames    selector.Names
 	LaunchPlan       console.LaunchPlan
 	Launched         console.Launched
 	SentRequest      equivalent.Request

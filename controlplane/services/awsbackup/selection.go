@@ -89,9 +89,14 @@ type assignment struct {
 // selected returns a plan's resources, and the ARNs in its selections that name no resource. It omits volumes that are
 // already included in their instance's backup.
 func selected(r store.Reader, p *model.VaultPlan) (out []assignment, missing []string) {
-	selections, taken, known := slices.Collect(store.VaultSelectionsByPlan.All(r, p.ID)), map[string]bool{}, map[string]bool{}
+	return assign(resourcesOf(r, p.Owned), slices.Collect(store.VaultSelectionsByPlan.All(r, p.ID)))
+}
+
+// assign implements selected. The instances must come before the volumes.
+func assign(resources []*resource, selections []*model.VaultSelection) (out []assignment, missing []string) {
+	taken, known := map[string]bool{}, map[string]bool{}
 	criteria := kit.Map(selections, criteriaOf)
-	for _, x := range resourcesOf(r, p.Owned) {
+	for _, x := range resources {
 		known[x.arn] = true
 		for _, name := range x.replaced {
 			known[name] = true

@@ -11,16 +11,16 @@ import (
 var (
 	policyFailed = problem.Define(problem.Kind{
 		Name: "lifecycle-policy-failed", Severity: problem.Warning, Needs: "dlm:GetLifecyclePolicies",
-		Title: "Lifecycle policy {name} has failed", Page: "/storage/snapshots",
+		Title: "Lifecycle policy {name} has failed", Page: "/backup-plans",
 		Many:       "lifecycle policies have failed",
-		Remedy:     problem.Remedy{Label: "Show snapshots", Command: "aws dlm update-lifecycle-policy --policy-id {id} --state ENABLED"},
+		Remedy:     problem.Remedy{Label: "Show policies", Command: "aws dlm update-lifecycle-policy --policy-id {id} --state ENABLED"},
 		QuotesHost: true,
 	})
 	policyUnmatched = problem.Define(problem.Kind{
 		Name: "lifecycle-policy-matches-nothing", Severity: problem.Warning, Needs: "dlm:GetLifecyclePolicies",
-		Title: "Lifecycle policy {name} matches no resource", Page: "/storage/snapshots",
+		Title: "Lifecycle policy {name} matches no resource", Page: "/backup-plans",
 		Many:   "lifecycle policies match no resource",
-		Remedy: problem.Remedy{Label: "Show snapshots", Command: "aws dlm get-lifecycle-policy --policy-id {id}"},
+		Remedy: problem.Remedy{Label: "Show policies", Command: "aws dlm get-lifecycle-policy --policy-id {id}"},
 	})
 )
 

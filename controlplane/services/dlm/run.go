@@ -154,31 +154,47 @@ type target struct {
 
 // targets returns a policy's next target after the given ID, in the order of IDs, or nil.
 func targets(r store.Reader, p *model.LifecyclePolicy, d *dlm.PolicyDetails, after string) (first *target) {
+	for t := range candidates(r, p, d) {
+		if t.id > after && (first == nil || t.id < first.id) && selects(p, d, t) {
+			first = new(t)
+		}
+	}
+	return first
+}
+
+func selects(p *model.LifecyclePolicy, d *dlm.PolicyDetails, t target) bool {
+	return p.Default != "" || tagged(t.tags, d.TargetTags)
+}
+
+// candidates yields the resources that a policy would select if they had its target tags.
+func candidates(r store.Reader, p *model.LifecyclePolicy, d *dlm.PolicyDetails) iter.Seq[target] {
 	kind := cmp.Or(p.Default, "VOLUME")
 	if len(d.ResourceTypes) > 0 {
 		kind = d.ResourceTypes[0]
 	}
-	take := func(id string, of model.Owned, tags model.Tags) {
-		own := p.Account == "" || of == p.Owned
-		if own && id > after && (first == nil || id < first.id) && (p.Default != "" || tagged(tags, d.TargetTags)) {
-			first = &target{id, of, tags}
-		}
-	}
+	owns := func(of model.Owned) bool { return p.Account == "" || of == p.Owned }
+
 	if kind == "INSTANCE" {
-		for i := range rowsOf(r, store.InstancesByAccount, p.Account) {
-			if s := lifecycle.State(r, i); (s == model.StateRunning || s == model.StateStopped) && !excluded(d, i.Tags, "", false) {
-				take(i.ID, i.Owned, i.Tags)
+		return func(yield func(target) bool) {
+			for i := range rowsOf(r, store.InstancesByAccount, p.Account) {
+				s := lifecycle.State(r, i)
+				usable := (s == model.StateRunning || s == model.StateStopped) && !excluded(d, i.Tags, "", false)
+				if usable && owns(i.Owned) && !yield(target{i.ID, i.Owned, i.Tags}) {
+					return
+				}
 			}
 		}
-		return first
 	}
-	for v := range rowsOf(r, store.VolumesByAccount, p.Account) {
-		root := ptr.Val(store.Instances.Get(r, v.Instance)).RootVolume == v.ID
-		if (v.State == model.VolumeInUse || v.State == model.VolumeAvailable) && v.OwnedBy(v.Account, v.Region) && !excluded(d, v.Tags, v.Type, root) {
-			take(v.ID, v.Owned, v.Tags)
+
+	return func(yield func(target) bool) {
+		for v := range rowsOf(r, store.VolumesByAccount, p.Account) {
+			root := ptr.Val(store.Instances.Get(r, v.Instance)).RootVolume == v.ID
+			usable := (v.State == model.VolumeInUse || v.State == model.VolumeAvailable) && !excluded(d, v.Tags, v.Type, root)
+			if usable && v.OwnedBy(v.Account, v.Region) && owns(v.Owned) && !yield(target{v.ID, v.Owned, v.Tags}) {
+				return
+			}
 		}
 	}
-	return first
 }
 
 func rowsOf[R any](r store.Reader, byAccount *store.Index[*R], account string) iter.Seq[*R] {

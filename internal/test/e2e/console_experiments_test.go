@@ -45,6 +45,9 @@ func TestConsoleExperiments(t *testing.T) {
 		"stopConditions": [{"source": "none"}], "actions": {"wait": {"actionId": "aws:fis:wait", "parameters": {"duration": "PT1M"}}}}`)
 	o.Sees("Only wait")
 	o.Inspect("experiments")
+	o.ClickInRow("Only wait", "Preview")
+	o.holds(`document.querySelector("h1").textContent.includes("Only wait")`) // the template has no name
+	o.open("Experiments")
 	o.ClickInRow("Only wait", "Delete")
 	o.Submit()
 	if out := m.CLI("experiment", "templates"); strings.Contains(out, "Only wait") {

@@ -141,13 +141,11 @@ func (o *owner) terminateProtected(id string) {
 	}
 
 	o.Click("Terminate…")
-	o.Submit()
 	o.Sees("web has termination protection")
 	o.Refused("To continue, select")
 	o.seesState("running")
 
 	o.Click("Terminate…")
-	o.Submit()
 	o.Submit("Turn off termination protection", "on")
 	o.m.WaitState(id, "terminated")
 }

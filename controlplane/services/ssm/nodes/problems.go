@@ -29,13 +29,13 @@ var (
 		Name: "association-failed", Severity: problem.Warning, Needs: "ssm:ListAssociations",
 		Title: "Association {name} has failed", Page: "/commands",
 		Many:   "associations have failed",
-		Remedy: problem.Remedy{Label: "Show commands", Command: "aws ssm describe-association-executions --association-id {id}"},
+		Remedy: problem.Remedy{Label: "Show associations", Command: "aws ssm describe-association-executions --association-id {id}"},
 	})
 	associationUnmatched = problem.Define(problem.Kind{
 		Name: "association-matches-nothing", Severity: problem.Warning, Needs: "ssm:ListAssociations",
 		Title: "Association {name} matches no instance", Page: "/commands",
 		Many:   "associations match no instance",
-		Remedy: problem.Remedy{Label: "Show commands", Command: "aws ssm describe-association --association-id {id}"},
+		Remedy: problem.Remedy{Label: "Show associations", Command: "aws ssm describe-association --association-id {id}"},
 	})
 	automationFailure = problem.Define(problem.Kind{
 		Name: "automation-failed", Severity: problem.Warning, Needs: "ssm:DescribeAutomationExecutions",

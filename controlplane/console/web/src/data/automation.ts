@@ -24,7 +24,7 @@ export type MaintenanceWindow = Texts<"WindowId" | "Name" | "Schedule"> & Partia
   readonly ScheduleOffset?: number;
 };
 export type WindowTarget = Texts<"WindowTargetId"> & Partial<Texts<"OwnerInformation">> & Targeted;
-export type Task = Texts<"WindowTaskId" | "TaskArn"> & Partial<Texts<"Description" | "MaxConcurrency" | "MaxErrors">> & Targeted & {
+export type Task = Texts<"WindowTaskId" | "TaskArn" | "Type"> & Partial<Texts<"Description" | "MaxConcurrency" | "MaxErrors">> & Targeted & {
   readonly Priority: number;
 };
 export type Result = Texts<"Status"> & Partial<Texts<"StatusDetails">>;
@@ -66,3 +66,6 @@ export async function taskResults(region: string, WindowExecutionId: string): Pr
     return { ...task, ...invocation };
   }));
 }
+
+export const describeTargets = ({ Targets = [] }: Targeted): string =>
+  Targets.filter((t) => t.Key !== "WindowTargetIds").map((t) => `${t.Key}=${t.Values.join(",")}`).join(" ");

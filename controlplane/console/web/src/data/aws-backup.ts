@@ -4,12 +4,13 @@ import type { Texts } from "./commands.ts";
 
 export type Vault = Texts<"BackupVaultName"> & { readonly NumberOfRecoveryPoints: number; readonly Locked: boolean };
 export type Plan = Texts<"BackupPlanId" | "BackupPlanName"> & { readonly LastExecutionDate?: number };
-export type Rule = Texts<"ScheduleExpression" | "ScheduleExpressionTimezone" | "TargetBackupVaultName"> & {
+export type Rule = Texts<"RuleName" | "ScheduleExpression" | "ScheduleExpressionTimezone" | "TargetBackupVaultName"> & {
   readonly Lifecycle?: { readonly DeleteAfterDays: number };
 };
 
-export type TagTest = Texts<"ConditionKey" | "ConditionValue">;
+export type TagTest = Texts<"ConditionKey"> & Partial<Texts<"ConditionType" | "ConditionValue">>;
 export interface Selection {
+  readonly SelectionName?: string;
   readonly Resources?: readonly string[];
   readonly NotResources?: readonly string[];
   readonly ListOfTags?: readonly TagTest[];
@@ -42,6 +43,10 @@ export const pointPath = (p: Point): string => `${vaultPath(p.BackupVaultName)}/
 
 export const listVaults = (region: string): Promise<Vault[]> => listed(region, "backup-vaults/", "BackupVaultList");
 export const listPlans = (region: string): Promise<Plan[]> => listed(region, "backup/plans/", "BackupPlansList");
+
+type Rules = Texts<"BackupPlanName"> & { readonly Rules: readonly Rule[] };
+export const getRules = async (region: string, plan: Plan): Promise<Rules> =>
+  (await backup<{ BackupPlan: Rules }>(region, "GET", `${planPath(plan)}/`)).BackupPlan;
 
 const newestJobs = 1000;
 export const listBackupJobs = (region: string): Promise<BackupJob[]> => listed(region, "backup-jobs/", "BackupJobs", newestJobs);

@@ -29,7 +29,7 @@ export type Command = Texts<"CommandId" | "DocumentName" | "Comment" | "Status" 
   readonly CompletedCount: number;
 };
 export type Association = Texts<"AssociationId" | "Name"> & Partial<Texts<"AssociationName" | "ScheduleExpression">> & {
-  readonly Overview: Texts<"Status" | "DetailedStatus">;
+  readonly Overview: Texts<"Status" | "DetailedStatus"> & { readonly AssociationStatusAggregatedCount?: Readonly<Record<string, number>> };
   readonly LastExecutionDate?: number;
 };
 

@@ -47,7 +47,7 @@ export async function listAll<T>(region: string, path: string): Promise<T[]> {
   return jsonPages(ask, path.slice(path.lastIndexOf("/") + 1), "nextToken");
 }
 
-export const nameOf = (t: TemplateSummary): string => t.tags?.["Name"] || t.id;
+export const nameOf = (t: TemplateSummary): string => t.tags?.["Name"] || t.description || t.id;
 
 export const getTemplate = async (region: string, id: string): Promise<Template> =>
   (await fis<{ experimentTemplate: Template }>(region, "GET", `experimentTemplates/${id}`)).experimentTemplate;

@@ -2353,6 +2353,19 @@ export interface LastStart {
   }> | null;
 }
 
+export interface SelectorPreview {
+  readonly "matched": SelectorNames;
+  readonly "stopped": SelectorNames;
+  readonly "unmanaged": SelectorNames;
+  readonly "similar"?: Readonly<Record<string, number>>;
+  readonly "other_values": SelectorNames;
+}
+
+export interface SelectorNames {
+  readonly "count": number;
+  readonly "first"?: ReadonlyArray<string>;
+}
+
 export interface LaunchPlan {
   readonly "instances": number;
   readonly "volumes": number;

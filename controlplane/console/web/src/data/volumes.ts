@@ -44,6 +44,15 @@ export async function openModifications(region: string): Promise<ReadonlyMap<str
   return new Map(all.map((m) => [m.text("volumeId"), w.modification(m.text("modificationState"), m.text("progress"), m.text("statusMessage"))]));
 }
 
+/** Says why volumes have the state "error", by volume ID. It is empty for a user who may not ask. */
+export async function faultsOf(region: string, volumes: readonly Volume[]): Promise<ReadonlyMap<string, string>> {
+  if (!volumes.some((v) => v.state === "error")) return new Map();
+
+  const params = filtered({ "volume-status.status": ["impaired"] });
+  const all = await ec2(region, "DescribeVolumeStatus", params).then((n) => n.list("volumeStatusSet"), () => []);
+  return new Map(all.map((s) => [s.text("volumeId"), s.text("eventsSet", "item", "description")]));
+}
+
 /** The name of the instance that a volume is attached to. */
 export const holderOf = (v: Volume): string => cloud.instances.get(v.instance)?.name || v.instance;
 

@@ -6,7 +6,7 @@ import { go } from "../parts/route.ts";
 import { automationWords as w } from "../words/automation.ts";
 import { commandWords as c } from "../words/commands.ts";
 import { contentField, contentOf, parameterField, parametersOf, rateFields, rateOf, tagFields, tagOf, valuesOf } from "./commands.ts";
-import { previewTaggedInstances } from "./selector-preview.tsx";
+import { previewSelector, typedTag } from "./selector-preview.tsx";
 
 const example = `schemaVersion: "0.3"
 parameters:
@@ -41,10 +41,11 @@ export async function startRunbook(region: string, DocumentName: string): Promis
     ...[...tagFields, ...rateFields("1")].map((f) => ({ ...f, when: each })),
   ];
 
+  const previewTag = (v: Values) => previewSelector(region, { kind: "automation", selector: [tagOf(v)], tags: [typedTag(v)], noun: "instance" });
   return {
     action: w.starts(DocumentName), submit: w.start, fields: [...targetFields, ...others.map(parameterField)],
     previewAfter: "value",
-    ...(target !== undefined && { preview: async (v: Values) => (each(v) ? previewTaggedInstances(region, v) : null) }),
+    ...(target !== undefined && { preview: async (v: Values) => (each(v) ? previewTag(v) : null) }),
     run: async (v) => {
       const started = await ssm<{ AutomationExecutionId: string }>(region, "StartAutomationExecution", {
         DocumentName, Parameters: parametersOrNone(valuesOf(v, each(v) ? others : all)),

@@ -1,5 +1,6 @@
 /** Forms that create a backup plan, back up a resource, and restore a recovery point. */
-import { backup, listVaults, nameOf, planPath, pointPath, vaultPath, type Plan, type Point } from "../data/aws-backup.ts";
+import type { ComponentChildren } from "preact";
+import { backup, listVaults, nameOf, planPath, pointPath, vaultPath, type Plan, type Point, type Selection } from "../data/aws-backup.ts";
 import { cloud } from "../data/cloud.ts";
 import { listFileSystems } from "../data/file-systems.ts";
 import { roleARN, type ServiceRole } from "../data/service-role.ts";
@@ -11,28 +12,43 @@ import { awsBackupWords as w } from "../words/aws-backup.ts";
 import { tagFields } from "./commands.ts";
 import { byLabel, inSelectedVpc, instancesByID, vpcField, zonesOf } from "./network-fields.ts";
 import { localZone, scheduleFields, scheduleOf } from "./schedule-fields.ts";
-import { previewBackupSelection } from "./selector-preview.tsx";
+import { previewSelector, typedTag, type Tag } from "./selector-preview.tsx";
 
-const defaultRole: ServiceRole = {
+export const defaultRole: ServiceRole = {
   name: "AWSBackupDefaultServiceRole", path: "/service-role/", service: "backup.amazonaws.com",
   policies: ["AWSBackupServiceRolePolicyForBackup", "AWSBackupServiceRolePolicyForRestores"],
 };
 
-const destinationFields: readonly FormField[] = [
-  { kind: "number", name: "days", label: w.keep, help: w.keepHelp, initial: 35, min: 1, optional: true },
-  { kind: "text", name: "vault", label: w.vault.one, help: w.vault.help, initial: "Default" },
-  { kind: "text", name: "role", label: w.role, help: w.roleHelp, initial: defaultRole.name },
+/** Without `days`, backups are kept until they are deleted. */
+export const storageFields = (days: number | undefined, vault: string): FormField[] => [
+  { kind: "number", name: "days", label: w.keep, help: w.keepHelp, min: 1, optional: true, ...(days !== undefined && { initial: days }) },
+  { kind: "text", name: "vault", label: w.vault.one, help: w.vault.help, initial: vault },
 ];
+export const lifecycleOf = (v: Values): object | undefined => (v.number("days") > 0 ? { DeleteAfterDays: v.number("days") } : undefined);
+
+export const roleField: FormField = { kind: "text", name: "role", label: w.role, help: w.roleHelp, initial: defaultRole.name };
+
+const destinationFields: readonly FormField[] = [...storageFields(35, "Default"), roleField];
+
+export async function ensureVault(region: string, name: string, work: Work): Promise<void> {
+  if ((await listVaults(region)).some((x) => x.BackupVaultName === name)) return;
+
+  await backup(region, "PUT", vaultPath(name), {});
+  work.undo(name, () => backup(region, "DELETE", vaultPath(name)));
+}
 
 /** Creates the vault and the default role if they are missing, and returns the values of `destinationFields`. */
 async function prepareDestination(v: Values, work: Work) {
   const BackupVaultName = v.text("vault"), IamRoleArn = await roleARN(v.text("role"), defaultRole, work);
-  if (!(await listVaults(v.region)).some((x) => x.BackupVaultName === BackupVaultName)) {
-    await backup(v.region, "PUT", vaultPath(BackupVaultName), {});
-    work.undo(BackupVaultName, () => backup(v.region, "DELETE", vaultPath(BackupVaultName)));
-  }
-  return { BackupVaultName, IamRoleArn, Lifecycle: v.number("days") > 0 ? { DeleteAfterDays: v.number("days") } : undefined };
+  await ensureVault(v.region, BackupVaultName, work);
+  return { BackupVaultName, IamRoleArn, Lifecycle: lifecycleOf(v) };
 }
+
+export const taggedSelection = (v: Values): Selection =>
+  ({ ListOfTags: [{ ConditionType: "STRINGEQUALS", ConditionKey: v.text("key"), ConditionValue: v.text("value") }] });
+
+export const previewSelection = (region: string, selector: Selection, tags: readonly Tag[]): Promise<ComponentChildren> =>
+  previewSelector(region, { kind: "backup", selector, tags, noun: "resource" });
 
 export const newPlan: Form = {
   action: w.plan.create, text: w.plan.text, regional: true,
@@ -41,7 +57,7 @@ export const newPlan: Form = {
     ...scheduleFields("cron(0 1 ? * * *)", localZone, w.plan.expressions), ...destinationFields,
   ],
   previewAfter: "value",
-  preview: previewBackupSelection,
+  preview: (v) => previewSelection(v.region, taggedSelection(v), [typedTag(v)]),
   run: async (v, work) => {
     const name = v.text("name"), { BackupVaultName, IamRoleArn, Lifecycle } = await prepareDestination(v, work);
     const Rules = [{
@@ -51,8 +67,7 @@ export const newPlan: Form = {
     const path = planPath(await backup<Plan>(v.region, "PUT", "backup/plans/", { BackupPlan: { BackupPlanName: name, Rules } }));
     work.undo(name, () => backup(v.region, "DELETE", path));
 
-    const ListOfTags = [{ ConditionType: "STRINGEQUALS", ConditionKey: v.text("key"), ConditionValue: v.text("value") }];
-    await backup(v.region, "PUT", `${path}/selections/`, { BackupSelection: { SelectionName: name, IamRoleArn, ListOfTags } });
+    await backup(v.region, "PUT", `${path}/selections/`, { BackupSelection: { SelectionName: name, IamRoleArn, ...taggedSelection(v) } });
   },
 };
 

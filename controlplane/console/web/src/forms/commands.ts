@@ -6,7 +6,7 @@ import { merging } from "../parts/form-merge.ts";
 import { choicesOf, type Form, type FormField, type Values } from "../parts/form.ts";
 import { go } from "../parts/route.ts";
 import { commandWords as w } from "../words/commands.ts";
-import { previewAllInstances, previewTaggedInstances } from "./selector-preview.tsx";
+import { previewSelector, typedTag, type Need } from "./selector-preview.tsx";
 
 export const tagFields: readonly FormField[] = [
   { kind: "text", name: "key", label: w.targets.key },
@@ -32,15 +32,20 @@ function targetFields(region?: string): FormField[] {
   ];
 }
 
-function targetsOf(v: Values): object {
-  const byID = { Key: "InstanceIds", Values: v.text("by") === "all" ? ["*"] : v.list("instances") };
-  return { Targets: [v.text("by") === "tagged" ? tagOf(v) : byID], ...rateOf(v) };
+function targetOf(v: Values): object {
+  if (v.text("by") === "tagged") return tagOf(v);
+  return { Key: "InstanceIds", Values: v.text("by") === "all" ? ["*"] : v.list("instances") };
 }
 
+const targetsOf = (v: Values): object => ({ Targets: [targetOf(v)], ...rateOf(v) });
+
+export const needOf = (document: string): Need => (document === "AWS-RunPatchBaseline" ? "patch" : "command");
+
 async function previewTargets(region: string, document: string, v: Values): Promise<ComponentChildren> {
-  const need = document === "AWS-RunPatchBaseline" ? "patch" : "command";
-  if (v.text("by") === "tagged") return previewTaggedInstances(region, v, need);
-  return v.text("by") === "all" ? previewAllInstances(region, need) : null;
+  if (v.text("by") !== "tagged" && v.text("by") !== "all") return null;
+
+  const tags = v.text("by") === "tagged" ? [typedTag(v)] : [];
+  return previewSelector(region, { kind: "command", selector: [targetOf(v)], tags, noun: "instance", need: needOf(document) });
 }
 
 /** The inventory's parameters exist only for compatibility, so its form leaves them out. */

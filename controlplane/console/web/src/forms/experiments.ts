@@ -10,7 +10,7 @@ import { labelled, type Choice, type Form, type FormField, type Values } from ".
 import { go } from "../parts/route.ts";
 import { experimentWords as w } from "../words/experiments.ts";
 import { byLabel, choiceOf, instanceChoices } from "./network-fields.ts";
-import { previewRunningInstances, previewTaggedSubnets } from "./selector-preview.tsx";
+import { previewSelector, typedTag } from "./selector-preview.tsx";
 
 /** The action behind each fault, the key and type of its target, and the parameter for its duration. */
 const faults = {
@@ -82,7 +82,8 @@ export const createTemplate: Form = {
   previewAfter: "value",
   preview: async (v) => {
     if (!byTag(v)) return null;
-    return onSubnets(v) ? previewTaggedSubnets(v) : previewRunningInstances(v);
+    const noun = { "instance": "instance", "spot-instance": "Spot Instance", "subnet": "subnet" }[faults[faultOf(v)].type];
+    return previewSelector(v.region, { kind: "experiment", selector: targetOf(v), tags: [typedTag(v)], noun });
   },
   run: async (v, work) => saveTemplate(v.region, { ...templateOf(v), roleArn: await roleARN(v.text("role"), defaultRole, work) }),
 };

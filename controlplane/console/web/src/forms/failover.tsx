@@ -49,8 +49,8 @@ export async function failoverForm(host: string, only: readonly string[] = [], s
       return (
         <>
           {absent !== undefined && <p class="notice warn">{lossWords.absent(absent)}</p>}
-          {left.length > 0 && <><b>{w.staying(left.length)}</b><DataItems of={left} /></>}
-          <b>{w.returning(loss.length)}</b>
+          {left.length > 0 && <><b>{w.staying(left)}</b><DataItems of={left} /></>}
+          <b>{w.returning(loss)}</b>
           <DataItems of={loss} />
         </>
       );
@@ -82,7 +82,7 @@ export const bucketFailoverForm = (s: Server): Form => ({
   text: w.bucketsText(s.Name || s.ID),
   preview: async () => {
     const items = await json<DataItem[]>("operator/buckets/failover", "POST", { server: s.ID, dry_run: true });
-    return <><b>{w.returning(items.filter((i) => i.saved !== undefined).length)}</b><DataItems of={items} /></>;
+    return <><b>{w.returning(items.filter((i) => i.saved !== undefined))}</b><DataItems of={items} /></>;
   },
   run: () => json("operator/buckets/failover", "POST", { server: s.ID }),
 });

@@ -1,9 +1,9 @@
 /** The forms that stop, reboot and terminate instances. */
-import { hasCode, type Params } from "../data/api.ts";
+import { hasCode } from "../data/api.ts";
 import { condition, type Instance } from "../data/cloud.ts";
 import { fits, perform, type Verb } from "../data/instance-actions.ts";
 import { isProtected, setProtected, type Guarded } from "../data/protection.ts";
-import { openForm, type Form } from "../parts/form.ts";
+import { openForm, type Form, type FormField, type Values, type Work } from "../parts/form.ts";
 import { words } from "../words.ts";
 import { actionWords as w, protectionWords } from "../words/instance-page.ts";
 
@@ -14,57 +14,74 @@ function effectOf(verb: Exclude<Verb, "start">, on: readonly Instance[]): string
   return w[verb](on.map(nameOf), volumes.length);
 }
 
-/** The API's refusal names only the first protected instance. */
+/** Each instance needs its own request, so a larger selection is checked only after a refusal. */
+const mostCheckedFirst = 20;
+
+/** It finds nothing for a user who may not read the protection. */
 async function protectedAmong(on: readonly Instance[], from: Guarded): Promise<Instance[]> {
   const found: Instance[] = [];
-  for (const i of on) {
-    if (await isProtected(i, from)) found.push(i);
+  try {
+    for (const i of on) {
+      if (await isProtected(i, from)) found.push(i);
+    }
+  } catch {
+    return [];
   }
   return found;
 }
 
-/** Follows a refusal. It turns the protection off and tries again. If that fails, the protection is turned on again. */
-function liftForm(verb: Guarded, on: readonly Instance[], guarded: readonly Instance[], retry: () => Promise<void>): Form {
-  const protection = protectionWords[verb];
+/** Turns the protection off. If the form then fails, the protection is turned on again. */
+async function liftProtection(from: Guarded, guarded: readonly Instance[], v: Values, work: Work): Promise<void> {
+  if (!v.checked("lift")) throw new Error(w.mustLift(protectionWords[from]));
+
+  for (const i of guarded) {
+    await setProtected(i, from, false);
+    work.undo(w.liftedOn(nameOf(i)), () => setProtected(i, from, true));
+  }
+}
+
+/** `guarded` has the instances that are known to be protected from the action. */
+function confirmation(verb: Exclude<Verb, "start">, selected: readonly Instance[], guarded: readonly Instance[], done: () => void): Form {
+  const on = selected.filter((i) => fits(verb, i));
+  const skipped = selected.filter((i) => !fits(verb, i)).map((i) => `${nameOf(i)} (${condition(i).label})`);
+  const blocked = verb === "reboot" || guarded.length === 0 ? undefined : verb;
+
+  const fields: FormField[] = [];
+  if (blocked) fields.push({ kind: "check", name: "lift", label: w.lift(protectionWords[blocked]) });
+  if (verb === "stop") fields.push({ kind: "check", name: "force", label: w.force, help: w.forceHelp });
+
   return {
     action: w.title(words.actions[verb], on.length),
     danger: true,
-    text: <><p class="notice warn">{w.refused(guarded.map(nameOf), protection)}</p><p>{effectOf(verb, on)}</p></>,
-    fields: [{ kind: "check", name: "lift", label: w.lift(protection) }],
+    text: (
+      <>
+        {blocked && <p class="notice warn">{w.guarded(guarded.map(nameOf), protectionWords[blocked])}</p>}
+        <p>{effectOf(verb, on)}</p>
+        {skipped.length > 0 && <p class="why">{w.skipped(skipped)}</p>}
+      </>
+    ),
+    fields,
     run: async (v, work) => {
-      if (!v.checked("lift")) throw new Error(w.mustLift(protection));
+      if (blocked) await liftProtection(blocked, guarded, v, work);
 
-      for (const i of guarded) {
-        await setProtected(i, verb, false);
-        work.undo(w.liftedOn(nameOf(i)), () => setProtected(i, verb, true));
+      try {
+        await perform(verb, on, { Force: v.checked("force") || undefined });
+        done();
+      } catch (refusal) {
+        if (verb === "reboot" || blocked || !hasCode(refusal, "OperationNotPermitted")) throw refusal;
+
+        // The API's refusal names only the first protected instance.
+        const found = await protectedAmong(on, verb);
+        if (found.length === 0) throw refusal;
+        openForm(confirmation(verb, selected, found, done));
       }
-      await retry();
     },
   };
 }
 
 /** The action applies to the selected instances that it fits, and the form names the others. `done` is called after success. */
-export function actionForm(verb: Exclude<Verb, "start">, selected: readonly Instance[], done: () => void): Form {
+export async function actionForm(verb: Exclude<Verb, "start">, selected: readonly Instance[], done: () => void): Promise<Form> {
   const on = selected.filter((i) => fits(verb, i));
-  const skipped = selected.filter((i) => !fits(verb, i)).map((i) => `${nameOf(i)} (${condition(i).label})`);
-  const send = (more: Params): Promise<void> => perform(verb, on, more).then(done);
-
-  return {
-    action: w.title(words.actions[verb], on.length),
-    danger: true,
-    text: <><p>{effectOf(verb, on)}</p>{skipped.length > 0 && <p class="why">{w.skipped(skipped)}</p>}</>,
-    fields: verb === "stop" ? [{ kind: "check", name: "force", label: w.force, help: w.forceHelp }] : [],
-    run: async (v) => {
-      const more = { Force: v.checked("force") || undefined };
-      try {
-        await send(more);
-      } catch (refusal) {
-        if (verb === "reboot" || !hasCode(refusal, "OperationNotPermitted")) throw refusal;
-
-        const guarded = await protectedAmong(on, verb).catch(() => []);
-        if (guarded.length === 0) throw refusal;
-        openForm(liftForm(verb, on, guarded, () => send(more)));
-      }
-    },
-  };
+  const guarded = verb === "reboot" || on.length > mostCheckedFirst ? [] : await protectedAmong(on, verb);
+  return confirmation(verb, selected, guarded, done);
 }

@@ -1,13 +1,15 @@
 /** Forms for maintenance windows and their tasks. */
-import { listTasks, taskTarget, windowPage, type MaintenanceWindow, type WindowTarget } from "../data/automation.ts";
+import type { ComponentChildren } from "preact";
+import { listTasks, taskTarget, windowPage, type MaintenanceWindow, type Task, type WindowTarget } from "../data/automation.ts";
 import { ssm } from "../data/commands.ts";
 import { labelled, type Form, type FormField, type Values, type Work } from "../parts/form.ts";
 import { go } from "../parts/route.ts";
 import { windowWords as w } from "../words/automation.ts";
 import { commandWords as c } from "../words/commands.ts";
-import { rateFields, rateOf, tagFields, tagOf } from "./commands.ts";
+import { needOf, rateFields, rateOf, tagFields, tagOf } from "./commands.ts";
 import { localZone, scheduleFields, scheduleOf } from "./schedule-fields.ts";
-import { previewTaggedInstances, type Need } from "./selector-preview.tsx";
+import { previewSelector, typedTag } from "./selector-preview.tsx";
+import type { Use } from "./targets.ts";
 
 function windowFields({ Name, Schedule, ScheduleTimezone = "UTC", Duration }: Omit<MaintenanceWindow, "WindowId" | "Enabled">): FormField[] {
   return [
@@ -28,7 +30,7 @@ const taskFields: readonly FormField[] = [
   ...tagFields, ...rateFields("1"),
 ];
 
-function taskOf(v: Values): object {
+function taskOf(v: Values) {
   const command = (TaskArn: string, Parameters: object) =>
     ({ TaskType: "RUN_COMMAND", TaskArn, TaskInvocationParameters: { RunCommand: { Parameters } } });
   const runbook = (TaskArn: string) =>
@@ -55,14 +57,20 @@ async function registerTask(region: string, WindowId: string, Priority: number, 
   await ssm(region, "RegisterTaskWithMaintenanceWindow", { WindowId, Priority, Targets, ...taskOf(v) });
 }
 
-/** The other tasks act on an instance from outside. */
-const needs: Readonly<Record<string, Need>> = { patch: "patch", scan: "patch", shell: "command" };
+/** A command needs the guest, whereas a runbook acts on an instance from outside. */
+export const useOf = ({ Type, TaskArn }: Pick<Task, "Type" | "TaskArn">): Use =>
+  (Type === "RUN_COMMAND" ? { kind: "window-command", need: needOf(TaskArn) } : { kind: "automation" });
+
+function previewTask(region: string, v: Values): Promise<ComponentChildren> {
+  const { TaskType: Type, TaskArn } = taskOf(v);
+  return previewSelector(region, { ...useOf({ Type, TaskArn }), selector: [tagOf(v)], tags: [typedTag(v)], noun: "instance" });
+}
 
 export const newWindow: Form = {
   action: w.create, text: w.task.permissions, regional: true,
   fields: [...windowFields({ Name: "", Schedule: "cron(0 22 ? * SUN *)", ScheduleTimezone: localZone, Duration: 4 }), ...taskFields],
   previewAfter: "value",
-  preview: (v) => previewTaggedInstances(v.region, v, needs[v.text("task")]),
+  preview: (v) => previewTask(v.region, v),
   run: async (v, work) => {
     const request = { ...windowOf(v), Cutoff: 0, AllowUnassociatedTargets: false };
     const { WindowId } = await ssm<MaintenanceWindow>(v.region, "CreateMaintenanceWindow", request);
@@ -89,6 +97,6 @@ export const editWindow = (region: string, old: MaintenanceWindow): Form => ({
 export const addTask = (region: string, id: string): Form => ({
   action: w.task.add, text: `${w.task.permissions} ${w.task.order}`, fields: taskFields,
   previewAfter: "value",
-  preview: (v) => previewTaggedInstances(region, v, needs[v.text("task")]),
+  preview: (v) => previewTask(region, v),
   run: async (v, work) => registerTask(region, id, ((await listTasks(region, id)).at(-1)?.Priority ?? 0) + 1, v, work),
 });

@@ -15,7 +15,7 @@ async function principals(kind: Principal["kind"]): Promise<Row[]> {
     const name = p.text(`${kind}Name`);
     return {
       id: name,
-      cells: [<Link to={pageOf({ kind, name })} name={name} />, <Id of={p.text(`${kind}Id`)} />, <When at={p.time("CreateDate")} />],
+      cells: [<Link to={pageOf({ kind, name })} name={name} />, <Id of={p.text(`${kind}Id`)} />, <When age at={p.time("CreateDate")} />],
       actions: [formAction(common.delete, () => (kind === "User" ? deleteUser(name) : deleteRole(name)))],
     };
   });

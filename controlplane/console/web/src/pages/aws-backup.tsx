@@ -2,22 +2,24 @@
 import type { VNode } from "preact";
 import { ignoring } from "../data/api.ts";
 import {
-  backup, idOf, listBackupJobs, listPlans, listPoints, listRestoreJobs, listVaults, nameOf, planPath, pointPath, selectionPaths, vaultPath,
+  backup, getRules, idOf, listBackupJobs, listPlans, listPoints, listRestoreJobs, listVaults, nameOf, planPath, pointPath, selectionPaths, vaultPath,
   type BackupJob, type Plan, type Point, type RestoreJob, type Rule, type Selection, type TagTest,
 } from "../data/aws-backup.ts";
 import { dateOf } from "../data/commands.ts";
 import { backUpNow, newPlan, restoreForm } from "../forms/aws-backup.ts";
+import { assignResources, editRule, editSelection } from "../forms/backup-plan.ts";
 import { scheduleText } from "../forms/schedule-fields.ts";
 import { Called, Link, When } from "../parts/cells.tsx";
 import { Head } from "../parts/head.tsx";
-import { List, formAction, type Row } from "../parts/list.tsx";
+import { List, formAction, type Action, type Row } from "../parts/list.tsx";
 import { dateTime, moment } from "../words.ts";
 import { pageWords } from "../words/pages.ts";
 import { awsBackupWords as w } from "../words/aws-backup.ts";
 import { Explained } from "./command.tsx";
+import { LifecyclePolicies } from "./lifecycle-policies.tsx";
 
 function selectionText({ Resources = [], NotResources = [], ListOfTags = [], Conditions = {} }: Selection): string {
-  const tag = (t: TagTest, sign = "="): string => t.ConditionKey.replace("aws:ResourceTag/", "") + sign + t.ConditionValue;
+  const tag = (t: TagTest, sign = "="): string => t.ConditionKey.replace("aws:ResourceTag/", "") + sign + (t.ConditionValue ?? "");
   const short = (arn: string): string => (arn.endsWith(":*") ? arn : arn.replace(/.*:/, ""));
   const any = [...Resources.map(short), ...ListOfTags.map((t) => tag(t))].join(" or ");
   const all = Object.entries(Conditions).flatMap(([operator, tests]) => tests.map((t) => tag(t, operator.includes("Not") ? "≠" : "=")));
@@ -30,7 +32,7 @@ const ruleText = (r: Rule): string =>
 const lines = (texts: readonly string[]): VNode => <>{texts.map((text) => <p class="reason">{text}</p>)}</>;
 
 async function planRow(region: string, plan: Plan): Promise<Row> {
-  const { BackupPlan } = await backup<{ BackupPlan: { Rules: Rule[] } }>(region, "GET", `${planPath(plan)}/`);
+  const { Rules } = await getRules(region, plan);
   const paths = await selectionPaths(region, plan);
   const selections = await Promise.all(paths.map(async (path) => (await backup<{ BackupSelection: Selection }>(region, "GET", path)).BackupSelection));
 
@@ -40,11 +42,20 @@ async function planRow(region: string, plan: Plan): Promise<Row> {
     for (const path of [...await selectionPaths(region, plan), planPath(plan)]) await backup(region, "DELETE", path);
   };
 
+  const among = (all: readonly unknown[], label: string, name = ""): string => (all.length === 1 ? label : `${label}: ${name}`);
+  const actions: Action[] = [
+    ...paths.map((path, n) =>
+      formAction(among(paths, w.plan.editResources, selections[n]?.SelectionName), () => editSelection(region, plan, path, selectionText))),
+    ...paths.length === 0 ? [formAction(w.plan.assign, () => assignResources(region, plan))] : [],
+    ...Rules.map(({ RuleName }) => formAction(among(Rules, w.plan.editRule, RuleName), () => editRule(region, plan, RuleName))),
+    { name: pageWords.lists.delete, sure: w.plan.goes(plan.BackupPlanName), run: remove },
+  ];
+
   return {
-    id: plan.BackupPlanId, actions: [{ name: pageWords.lists.delete, sure: w.plan.goes(plan.BackupPlanName), run: remove }],
+    id: plan.BackupPlanId, actions,
     cells: [
       <Called name={plan.BackupPlanName} id="" />, paths.length === 0 ? w.plan.nothing : lines(selections.map(selectionText)),
-      lines(BackupPlan.Rules.map(ruleText)), <When at={dateOf(plan.LastExecutionDate)} />,
+      lines(Rules.map(ruleText)), <When at={dateOf(plan.LastExecutionDate)} />,
     ],
   };
 }
@@ -66,6 +77,7 @@ export const BackupPlans = (): VNode => (
     <List main title={w.plan.title} none={w.plan.none} load={planRows} create={[newPlan, backUpNow]}
       columns={[[w.name], [w.plan.resources, "tall"], [w.plan.schedule, "tall p2"], [w.plan.last, "p3"]]} />
     <List title={w.vault.title} none={w.vault.none} load={vaultRows} columns={[[w.name], [w.point.title], [w.vault.lock, "p2"]]} />
+    <LifecyclePolicies />
   </>
 );
 

@@ -35,7 +35,7 @@ export function BackupFiles({ backup, item }: { backup: string; item: string }):
       id: f.query,
       cells: [
         opens ? <a class="link name" href={filesLink(backup, item, filesystem, f.query)}>{name}</a> : <span class="name">{name}</span>,
-        f.kind, f.kind === "file" ? <Size of={f.size} /> : "", <When at={new Date(f.modified)} />,
+        f.kind, f.kind === "file" ? <Size of={f.size} /> : "", <When age at={new Date(f.modified)} />,
       ],
       actions: opens || f.kind === "file" ? [{ name: w.download, singleRow: true, run: () => download(f) }] : [],
     };

@@ -31,7 +31,7 @@ function objectRow(at: Place, node: Node): Row {
   const summary = [state, size, since(modified)].filter((text) => text !== "").join(", "); // a phone has only the first column
   return {
     id: `${key} ${version}`, actions: [...(marker ? [] : reads), { name: pageWords.lists.delete, sure, run: () => deleteObject(o) }],
-    cells: [<Called name={nameIn(at, key)} id={summary} />, !marker && <Size of={Number(node.text("Size"))} />, <When at={modified} />, state, <Id of={version} />],
+    cells: [<Called name={nameIn(at, key)} id={summary} />, !marker && <Size of={Number(node.text("Size"))} />, <When age at={modified} />, state, <Id of={version} />],
   };
 }
 

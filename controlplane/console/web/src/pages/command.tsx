@@ -23,6 +23,10 @@ export const Outcome = ({ is, text = is }: { is: string; text?: string }): VNode
 export const Explained = ({ is, why = is }: { is: string; why: string | undefined }): VNode =>
   <><Outcome is={is} />{why !== is && <p class="why reason">{why}</p>}</>;
 
+/** The API reports a success for a command that has matched nothing, as AWS does. */
+export const CommandOutcome = ({ of, text = of.Status }: { of: Command; text?: string }): VNode =>
+  (of.StatusDetails === "NoInstancesInTag" ? <Outcome is="Failed" text={w.command.unmatched} /> : <Outcome is={of.Status} text={text} />);
+
 const Output = ({ of }: { of: Invocation }): VNode => (
   <section>
     <div class="head"><h2>{instance(of.InstanceId)}</h2><Outcome is={of.Status} text={of.StatusDetails} /></div>
@@ -41,7 +45,7 @@ export function CommandPage({ region, id }: { region: string; id: string }): VNo
   const { command, runs } = found, parameters = Object.entries(command.Parameters).map(([name, values]) => `${name}: ${values.join("\n")}`);
   return (
     <>
-      <Head title={command.DocumentName}><Outcome is={command.Status} text={command.StatusDetails} /></Head>
+      <Head title={command.DocumentName}><CommandOutcome of={command} text={command.StatusDetails} /></Head>
       <ErrorMessage of={failure} />
       {parameters.length > 0 && <pre class="out" tabIndex={0}>{parameters.join("\n")}</pre>}
       {runs.map((run) => <Output key={run.InstanceId} of={run} />)}

@@ -3,7 +3,7 @@ import type { VNode } from "preact";
 import { listProgress } from "../data/course.ts";
 import type { CourseProgress as Progress, ExerciseProgress } from "../data/types.gen.ts";
 import { List, type Row } from "../parts/list.tsx";
-import { moment, since } from "../words.ts";
+import { moment, since, words } from "../words.ts";
 import { courseWords } from "../words/course.ts";
 
 const w = courseWords.progress;
@@ -24,7 +24,7 @@ export function progressCells(of: Progress | undefined): VNode {
 export function latestStep(of: Progress | undefined): VNode | string {
   if (of?.Latest === undefined) return "";
   const at = new Date(of.Latest);
-  return <time dateTime={of.Latest} title={moment(at)}>{since(at)}</time>;
+  return <time dateTime={of.Latest} title={moment(at)}>{words.ago(since(at))}</time>;
 }
 
 const rowOf = (p: Progress): Row => ({

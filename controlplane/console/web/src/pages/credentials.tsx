@@ -42,7 +42,7 @@ async function deviceRows(user: string): Promise<Row[]> {
     const serial = d.text("SerialNumber"), name = deviceName(serial);
     return {
       id: serial,
-      cells: [<span class="name" title={serial}>{name}</span>, <When at={d.time("EnableDate")} />],
+      cells: [<span class="name" title={serial}>{name}</span>, <When age at={d.time("EnableDate")} />],
       actions: [{ name: common.remove, sure: mfa.goes(name, user), run: () => removeDevice(user, serial) }],
     };
   });
@@ -71,7 +71,7 @@ async function keyRows(user: string): Promise<Row[]> {
     const toggle = (): Promise<unknown> => callIAM("UpdateAccessKey", { ...key, Status: active ? "Inactive" : "Active" });
     return {
       id,
-      cells: [<Id of={id} />, <Condition is={active ? "running" : "stopped"}>{k.text("Status")}</Condition>, <When at={k.time("CreateDate")} />],
+      cells: [<Id of={id} />, <Condition is={active ? "running" : "stopped"}>{k.text("Status")}</Condition>, <When age at={k.time("CreateDate")} />],
       actions: [
         active ? { name: accessKeys.deactivate, sure: accessKeys.stops(id), run: toggle } : { name: accessKeys.activate, run: toggle },
         { name: common.delete, sure: accessKeys.goes(id), run: () => callIAM("DeleteAccessKey", key) },

@@ -39,7 +39,7 @@ function rowOf(region: string, image: Node): Row {
       <Called name={image.text("name")} id={id} />, <Id of={id} />, <data value={isoGiB === "" ? gib : Number(isoGiB)}>{isoGiB === "" ? `${gib} GiB` : w.isoSize(isoGiB)}</data>,
       image.tags()["mica:login-user"] ?? <span class="faint">{w.unknownUser}</span>,
       access, image.text("architecture"), image.text("bootMode") || "BIOS",
-      <Status is={image.text("imageState")} />, <When at={image.time("creationDate")} />,
+      <Status is={image.text("imageState")} />, <When age at={image.time("creationDate")} />,
     ],
     actions: actionsOf(region, image),
   };

@@ -15,7 +15,7 @@ export type Run = (work: () => Promise<void>) => void;
 /** Starts at once. The other actions ask first. */
 export async function act(verb: Verb, on: readonly Instance[], done = (): void => {}): Promise<void> {
   if (verb === "start") await perform(verb, on.filter((i) => fits(verb, i))).then(done);
-  else openForm((await import("../forms/instance-actions.tsx")).actionForm(verb, on, done));
+  else openForm(await (await import("../forms/instance-actions.tsx")).actionForm(verb, on, done));
 }
 
 const labelOf = (verb: Verb, suffix = ""): string => `${w[verb]}${suffix}${verb === "start" ? "" : "…"}`;

@@ -34,7 +34,7 @@ function accountRow(j: AnyAccountJob): Row {
     id: j.id,
     cells: [
       <>{title}{route}</>, stateCell(j), subjectCell(j), <Link to={`/accounts/${j.account}`} name={accountName(j.account)} />,
-      j.started_by.replace(/.*[:/]/, ""), <When at={new Date(j.created)} />,
+      j.started_by.replace(/.*[:/]/, ""), <When age at={new Date(j.created)} />,
     ],
     actions: j.cancelable === true ? [cancel] : [],
   };
@@ -46,7 +46,7 @@ function cloudRow(j: OperatorJob): Row {
   const cancel = { name: w.cancel, sure: w.cancelsCloudJob(j.ending === true), run: () => json(`operator/jobs/${j.id}/cancel`, "POST") };
   return {
     id: j.id,
-    cells: [w.cloudJob(j.kind), <>{stateCell(j)}{progress}</>, j.subject, "", w.operator, <When at={new Date(j.created)} />],
+    cells: [w.cloudJob(j.kind), <>{stateCell(j)}{progress}</>, j.subject, "", w.operator, <When age at={new Date(j.created)} />],
     actions: running ? [cancel] : [],
   };
 }

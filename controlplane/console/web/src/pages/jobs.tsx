@@ -20,7 +20,7 @@ export function jobRow(region: string, j: AccountJob): Row {
     id: j.JobId,
     cells: [
       title, <><Status is={jobState(j.State, j.Error)} />{detail && <p class="why reason">{detail}</p>}</>,
-      subject, j.StartedBy.replace(/.*[:/]/, ""), <When at={new Date(j.Created)} />,
+      subject, j.StartedBy.replace(/.*[:/]/, ""), <When age at={new Date(j.Created)} />,
     ],
     actions: running && !ofStack && j.Kind !== "migration" ? [{ name: w.cancel, sure: w.cancels(title), run: () => cancelJob(region, j.JobId) }] : [],
   };

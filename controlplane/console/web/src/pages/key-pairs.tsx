@@ -12,7 +12,7 @@ async function keyPairsIn(region: string): Promise<Row[]> {
     const name = k.text("keyName");
     return {
       id: k.text("keyPairId"),
-      cells: [<span class="name" title={name}>{name}</span>, k.text("keyType"), <Id of={k.text("keyFingerprint")} />, <When at={k.time("createTime")} />],
+      cells: [<span class="name" title={name}>{name}</span>, k.text("keyType"), <Id of={k.text("keyFingerprint")} />, <When age at={k.time("createTime")} />],
       actions: [{ name: common.delete, sure: keyPairs.goes(name), run: () => ec2(region, "DeleteKeyPair", { KeyName: name }) }],
     };
   });

@@ -20,7 +20,7 @@ function row(region: string, t: Node): Row {
   const id = t.text("launchTemplateId"), name = t.text("launchTemplateName");
   return {
     id,
-    cells: [<Called name={name} id={id} />, <Id of={id} />, t.text("defaultVersionNumber"), <When at={t.time("createTime")} />],
+    cells: [<Called name={name} id={id} />, <Id of={id} />, t.text("defaultVersionNumber"), <When age at={t.time("createTime")} />],
     actions: [
       { name: w.launch, singleRow: true, run: () => launchFrom(region, id) },
       { name: pageWords.lists.delete, sure: w.goes(name), run: () => ec2(region, "DeleteLaunchTemplate", { LaunchTemplateId: id }) },

@@ -22,7 +22,7 @@ export function Log({ row = "" }: { row?: string }): VNode {
       <tbody>{entries.map((e) => (
         <tr>
           <td class="num">{count(e.Index)}</td><td class="num p2">{count(e.Term)}</td><td><span class="name">{e.Epoch ? w.leader : e.Refused ? w.refused(e.Action) : e.Action}</span></td>
-          <td class="p2 wide cut quiet" title={(e.Rows ?? []).map((r) => r.ID).join("\n")}>{[...new Set((e.Rows ?? []).map((r) => (r.Deleted ? w.deleted(r.Table) : r.Table)))].join(", ")}</td><td class="p3"><When at={new Date(e.Time)} /></td>
+          <td class="p2 wide cut quiet" title={(e.Rows ?? []).map((r) => r.ID).join("\n")}>{[...new Set((e.Rows ?? []).map((r) => (r.Deleted ? w.deleted(r.Table) : r.Table)))].join(", ")}</td><td class="p3"><When age at={new Date(e.Time)} /></td>
         </tr>
       ))}</tbody>
     </table>

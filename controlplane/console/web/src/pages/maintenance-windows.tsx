@@ -2,17 +2,18 @@
 import type { VNode } from "preact";
 import { ignoring } from "../data/api.ts";
 import {
-  automationPage, getAutomation, listExecutions, listTasks, listWindows, taskResults, taskTarget, windowPage,
+  automationPage, describeTargets, getAutomation, listExecutions, listTasks, listWindows, taskResults, taskTarget, windowPage,
   type Execution, type MaintenanceWindow, type Targeted, type TaskResult, type WindowTarget,
 } from "../data/automation.ts";
 import { dateOf, listed, ssm, type Invocation } from "../data/commands.ts";
-import { addTask, editWindow, newWindow } from "../forms/maintenance-windows.ts";
+import { addTask, editWindow, newWindow, useOf } from "../forms/maintenance-windows.ts";
 import { scheduleText } from "../forms/schedule-fields.ts";
+import { editWindowTarget } from "../forms/targets.ts";
 import { useResource } from "../parts/answer.ts";
 import { Called, Link, instance } from "../parts/cells.tsx";
 import { FormButton } from "../parts/form-button.tsx";
 import { Head } from "../parts/head.tsx";
-import { List, type Row } from "../parts/list.tsx";
+import { List, formAction, type Row } from "../parts/list.tsx";
 import { ErrorMessage, Part } from "../parts/parts.tsx";
 import { useRoute } from "../parts/route.ts";
 import { dateTime } from "../words.ts";
@@ -55,14 +56,28 @@ export const MaintenanceWindows = (): VNode => (
     columns={[[c.name], [w.last], [c.document.schedule, "p3"], [w.next, "p2"]]} />
 );
 
-const selectionOf = ({ Targets = [] }: Targeted): string =>
-  Targets.filter((t) => t.Key !== "WindowTargetIds").map((t) => `${t.Key}=${t.Values.join(",")}`).join(" ");
+/** A target that no task uses is listed too, because it is reported as a problem if it matches nothing. */
+function unusedTargetRow(region: string, WindowId: string, target: WindowTarget): Row {
+  const { WindowTargetId } = target;
+  const remove = (): Promise<unknown> => ssm(region, "DeregisterTargetFromMaintenanceWindow", { WindowId, WindowTargetId, Safe: true });
+  return {
+    id: WindowTargetId,
+    cells: [<span class="quiet">{w.task.unused}</span>, <Called name={describeTargets(target)} id="" />, "", "", ""],
+    actions: [
+      formAction(c.targets.edit, () => editWindowTarget(region, WindowId, WindowTargetId, { kind: "automation" })),
+      { name: w.task.remove, sure: w.task.targetGoes(describeTargets(target)), run: remove },
+    ],
+  };
+}
 
 async function taskRows(region: string, WindowId: string): Promise<Row[]> {
   const registered = await listed<WindowTarget>(region, "DescribeMaintenanceWindowTargets", "Targets", { WindowId });
-  return (await listTasks(region, WindowId)).map((task) => {
-    const targets = registered.filter((r) => task.Targets?.some((t) => t.Values.includes(r.WindowTargetId)));
-    const name = task.Description ?? task.TaskArn, selection = [task, ...targets].map(selectionOf).filter(Boolean).join("; ");
+  const tasks = await listTasks(region, WindowId);
+  const uses = (task: Targeted, r: WindowTarget): boolean => task.Targets?.some((t) => t.Values.includes(r.WindowTargetId)) === true;
+
+  const rows = tasks.map((task): Row => {
+    const targets = registered.filter((r) => uses(task, r));
+    const name = task.Description ?? task.TaskArn, selection = [task, ...targets].map(describeTargets).filter(Boolean).join("; ");
     const remove = async (): Promise<void> => {
       await ssm(region, "DeregisterTaskFromMaintenanceWindow", { WindowId, WindowTaskId: task.WindowTaskId });
       for (const { WindowTargetId } of targets.filter((t) => t.OwnerInformation === taskTarget)) {
@@ -70,11 +85,18 @@ async function taskRows(region: string, WindowId: string): Promise<Row[]> {
       }
     };
 
+    const edits = targets.map((t) => formAction(
+      targets.length === 1 ? c.targets.edit : `${c.targets.edit}: ${describeTargets(t)}`,
+      () => editWindowTarget(region, WindowId, t.WindowTargetId, useOf(task)),
+    ));
     return {
-      id: task.WindowTaskId, actions: [{ name: w.task.remove, sure: w.task.goes(name), run: remove }],
+      id: task.WindowTaskId, actions: [...edits, { name: w.task.remove, sure: w.task.goes(name), run: remove }],
       cells: [<Called name={name} id="" />, <Called name={selection} id="" />, task.MaxConcurrency, task.MaxErrors, task.Priority],
     };
   });
+
+  const unused = registered.filter((r) => !tasks.some((task) => uses(task, r)));
+  return [...rows, ...unused.map((target) => unusedTargetRow(region, WindowId, target))];
 }
 
 const historyRows = async (region: string, id: string): Promise<Row[]> => (await listExecutions(region, id)).map((e) => {

@@ -36,7 +36,7 @@ async function dashboardRows(region: string): Promise<Row[]> {
     const remove = (): Promise<unknown> => cloudwatch(region, "DeleteDashboards", { "DashboardNames.member": [name] });
     return {
       id: name,
-      cells: [<Link to={`/monitoring/${encodeURIComponent(name)}`} name={name} />, <When at={d.time("LastModified")} />],
+      cells: [<Link to={`/monitoring/${encodeURIComponent(name)}`} name={name} />, <When age at={d.time("LastModified")} />],
       actions: [{ name: pageWords.lists.delete, sure: dashboards.goes(name), run: remove }],
     };
   });

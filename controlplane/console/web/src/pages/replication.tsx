@@ -50,7 +50,7 @@ function rowOf(s: ReplicaStatus): Row {
       s.instance === undefined ? name : <Link to={page} name={name} />,
       accountName(s.account),
       stateOf(s),
-      <When at={lag === undefined ? null : new Date(lag)} />,
+      <When age at={lag === undefined ? null : new Date(lag)} />,
       hostCell(s.host),
       <>{hostCell(s.peer ?? s.recoverable_on)}{pending}</>,
       interval(s.interval_seconds),

@@ -31,7 +31,7 @@ const activityRow = (a: Node): Row => ({
   id: a.text("ActivityId"),
   cells: [
     <><p>{a.text("Description")}</p><p class="why">{a.text("Cause")} {a.text("StatusMessage")}</p></>,
-    <Status is={a.text("StatusCode")} />, <When at={a.time("StartTime")} />,
+    <Status is={a.text("StatusCode")} />, <When age at={a.time("StartTime")} />,
   ],
   actions: [],
 });

@@ -20,7 +20,7 @@ function groupRow(region: string, g: Node): Row {
     id: g.text("AutoScalingGroupARN"),
     cells: [
       <Link to={`/scaling/${region}/${encodeURIComponent(name)}`} name={name} />, isDeleting(g) ? <Status is={scaling.deleting} /> : inService,
-      desired, min, max, <When at={g.time("CreatedTime")} />,
+      desired, min, max, <When age at={g.time("CreatedTime")} />,
     ],
     actions: [
       ...(desired < max ? [{ name: w.more, run: resize(1) }] : []),

@@ -34,7 +34,7 @@ function instanceSnapshotRow(region: string, s: InstanceSnapshot): Row {
   actions.push({ name: w.delete, sure: snapshotWords.goes(s.name, i?.name || s.instance_name), run: () => deleteSnapshot(region, s) });
   const [name, state] = nameAndState(s.name, s.id, s.state === "pending" ? `pending ${s.percent}%` : s.state, s.state === "failed" ? s.reason ?? "" : null);
   const of = live ? instance(i.id) : <span class="reason">{cloud.loaded ? snapshotWords.terminated(s.instance_name) : s.instance_name}</span>;
-  return { id: s.id, actions, cells: [name, <Id of={s.id} />, of, `${sizeOf(s)} GiB`, state, <When at={new Date(s.created)} />] };
+  return { id: s.id, actions, cells: [name, <Id of={s.id} />, of, `${sizeOf(s)} GiB`, state, <When age at={new Date(s.created)} />] };
 }
 
 /** `root` is the snapshot's volume, if that is the root volume of a running instance. */
@@ -49,7 +49,7 @@ function snapshotRow(region: string, s: Node, device: string | undefined, root: 
   const failure = status === "error" ? s.text("statusMessage") : null;
   const [name, state] = nameAndState(label, id, status === "pending" ? `${status} ${s.text("progress")}` : status, failure);
   const volume = s.text("volumeId") === noVolume ? "" : <Link to={`/storage?find=${s.text("volumeId")}`} name={s.text("volumeId")} />;
-  return { id, actions, cells: [name, <Id of={id} />, `${s.text("volumeSize")} GiB`, volume, state, <When at={s.time("startTime")} />] };
+  return { id, actions, cells: [name, <Id of={id} />, `${s.text("volumeSize")} GiB`, volume, state, <When age at={s.time("startTime")} />] };
 }
 
 /** The volumes of one instance snapshot have the same name, so their rows also show the device. */

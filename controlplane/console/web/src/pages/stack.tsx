@@ -80,7 +80,7 @@ function resourceRow(region: string, r: Node): Row {
 
 const eventRow = (e: Node): Row => ({
   id: e.text("EventId"),
-  cells: [e.text("LogicalResourceId"), statusOf(e), e.text("ResourceType"), <When at={e.time("Timestamp")} />],
+  cells: [e.text("LogicalResourceId"), statusOf(e), e.text("ResourceType"), <When age at={e.time("Timestamp")} />],
   actions: [],
 });
 

@@ -1,9 +1,10 @@
 /** The list of volumes. */
 import type { VNode } from "preact";
 import { ec2 } from "../data/api.ts";
-import { labelOf, listVolumes, openModifications, type Volume } from "../data/volumes.ts";
+import { faultsOf, labelOf, listVolumes, openModifications, type Volume } from "../data/volumes.ts";
 import { attachVolumeForm, canDetach, createVolumeForm, detachVolumeForm, resizeVolumeForm } from "../forms/volumes.tsx";
 import { Called, Id, When, instance } from "../parts/cells.tsx";
+import { sentence } from "../parts/findings.tsx";
 import { List, formAction, type Action, type Row } from "../parts/list.tsx";
 import { Status } from "../parts/status.tsx";
 import { pageWords } from "../words/pages.ts";
@@ -11,7 +12,7 @@ import { volumeWords } from "../words/storage.ts";
 
 const w = pageWords.lists;
 
-function volumeRow(v: Volume, modification: string | undefined): Row {
+function volumeRow(v: Volume, remark: string | undefined): Row {
   const { id, region } = v, name = labelOf(v);
   const actions: Action[] = [
     { name: w.snapshot, run: () => ec2(region, "CreateSnapshot", { VolumeId: id, Description: name || id }) },
@@ -22,17 +23,21 @@ function volumeRow(v: Volume, modification: string | undefined): Row {
   if (v.instance === "" && v.state !== "deleting") {
     actions.push({ name: w.delete, sure: w.volumeGoes(name || id, String(v.size)), run: () => ec2(region, "DeleteVolume", { VolumeId: id }) });
   }
-  const note = modification !== undefined && <p class="why reason">{modification}</p>;
+  const note = remark !== undefined && <p class="why reason">{remark}</p>;
   const cells = [
     <><Called name={name} id={id} />{note}</>, <Id of={id} />, `${v.size} GiB`, v.type,
-    <Status is={v.state} />, instance(v.instance), <When at={v.created} />,
+    <Status is={v.state} />, instance(v.instance), <When age at={v.created} />,
   ];
   return { id, actions, cells };
 }
 
 async function volumeRows(region: string): Promise<Row[]> {
   const [volumes, modifications] = await Promise.all([listVolumes(region), openModifications(region)]);
-  return volumes.map((v) => volumeRow(v, modifications.get(v.id)));
+  const faults = await faultsOf(region, volumes);
+  return volumes.map((v) => {
+    const fault = faults.get(v.id);
+    return volumeRow(v, fault ? sentence(fault) : modifications.get(v.id));
+  });
 }
 
 export const VolumeList = (): VNode => (

@@ -9,9 +9,10 @@ import { Mark } from "./mark.tsx";
 /** Says what happens to an item. */
 export function outcomeOf(i: DataItem): string {
   const copy = i.saved === undefined ? undefined : w.copy(i.kind, since(new Date(i.saved)));
+  const lost = i.kept === true && i.kind === "volume" ? w.keptDisk : w.noCopy(i.kind);
   const sentences = [
     i.left && w.left(i.left),
-    copy ?? (i.left === undefined && i.starts_on === undefined && w.noCopy(i.kind)),
+    copy ?? (i.left === undefined && i.starts_on === undefined && lost),
     i.starts_on && w.startsOn(i.starts_on),
     i.stopped && w.staysStopped(i.stopped),
     i.note && `(${i.note})`,

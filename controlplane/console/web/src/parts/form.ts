@@ -41,10 +41,13 @@ export function initialValue(f: FormField): Value | undefined {
 
 type ByName = Readonly<Record<string, Value | undefined>>;
 
-/** An empty text, an unchecked box and an empty list all equal a missing value. The order of a list does not matter. */
-function comparable(v: Value | undefined): unknown {
+/**
+ * An empty text, an unchecked box and an empty list all equal a missing value. The order of a list does not matter.
+ * A stored text is not trimmed, so that the user can remove a stray space from it.
+ */
+function comparable(v: Value | undefined, trim = true): unknown {
   if (Array.isArray(v)) return v.toSorted().join("\n");
-  return typeof v === "string" ? v.trim() : v || "";
+  return trim && typeof v === "string" ? v.trim() : v || "";
 }
 
 /** What has been entered in a form, by field name. */
@@ -55,7 +58,8 @@ export class Values {
    * somebody else may have changed the others while the form was open.
    */
   changed(...names: readonly string[]): boolean {
-    return names.some((name) => name in this.all && comparable(this.all[name]) !== comparable(this.initial[name]));
+    const [now, was] = [this.all, this.initial];
+    return names.some((name) => name in now && now[name] !== was[name] && comparable(now[name]) !== comparable(was[name], false));
   }
   /** Reports whether a field is shown and has a value, which may be empty. */
   has(name: string): boolean {

@@ -32,6 +32,8 @@ export const windowWords = {
     rebootHelp: "The next instance waits until this instance is up, and healthy in its target groups.",
     permissions: "The task runs with your permissions, on the instances that have the tag at that time.",
     order: "It starts after the window's other tasks have ended, even if they failed.",
+    unused: "No task",
+    targetGoes: (target: string) => `The target ${target} is removed. No task uses it.`,
     goes: (name: string) => `The window no longer runs the task "${name}".`,
   },
   history: {

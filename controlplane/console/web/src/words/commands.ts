@@ -11,13 +11,19 @@ export const commandWords = {
   command: {
     title: "Recent commands", none: "No commands.", run: "Run command", comment: "Comment", done: "Finished", cancel: "Cancel command",
     cancels: "The command is stopped on all instances. Changes that it has made stay.", missing: "This command does not exist.",
-    noTargets: "The targets selected no managed instance.", code: (n: number) => (n < 0 ? "" : `, exit code ${n}`),
+    unmatched: "No instance matched",
+    noTargets: "The command did not run, because its targets selected no running, managed instance. Tags are case-sensitive.", code: (n: number) => (n < 0 ? "" : `, exit code ${n}`),
     asRoot: (document: string) => `${document} runs as root in each instance.`,
     cut: "Only the first 2,500 bytes of each step's output are shown. aws ssm get-command-invocation returns more.",
   },
   targets: {
     label: "Run on", chosen: "Chosen instances", tagged: "Instances with a tag", all: "All managed instances", instances: "Instances",
     key: "Tag key", value: "Tag value", concurrency: "Instances at once", errors: "Failures to tolerate", rate: "A number or a percentage.",
+    edit: "Edit targets",
+    gone: "The window no longer has this target.",
+    ofWindow: "The change applies to every task that uses these targets. A task without a role then runs with your permissions.",
+    ofAssociation: (document: string, atOnce: boolean) =>
+      `${document} then runs as root in the matching instances, with your permissions.${atOnce ? " Saving a change runs it at once." : ""}`,
   },
   document: {
     title: "Documents", one: "Document", none: "No documents.", create: "Create document", type: "Type", content: "Content", format: "YAML or JSON.",

@@ -63,6 +63,8 @@ export const lossWords = {
     "turned-off": "Turned off",
   } as Readonly<Record<string, string>>,
   noCopy: (kind: string) => (kind === "instance" ? "It is terminated, because its root volume has no other copy." : `This ${kind} has no other copy.`),
+  keptDisk: "This old disk is lost, with the last writes before its failover. The volume that replaced it is not affected. " +
+    "This volume has the state error until its owner deletes it.",
   copy: (kind: string, age: string) => `The latest other copy of this ${kind} is ${age} old.`,
   startsOn: (host: string) => `It starts on ${host}.`,
   staysStopped: (why: string) => `It stays stopped: ${why}.`,
@@ -116,6 +118,14 @@ export const hostFormWords = {
   keepsAuthority: "The removed server still has the CA key on its disk. To invalidate that key, run this on a server:",
 };
 
+type Kinds = readonly { readonly kind: string }[];
+
+function byKind(items: Kinds): string {
+  const kinds = [...new Set(items.map((i) => i.kind))];
+  const counts = kinds.map((kind) => plural(items.filter((i) => i.kind === kind).length, kind));
+  return new Intl.ListFormat("en-GB").format(counts) || "Nothing";
+}
+
 export const failoverWords = {
   action: "Fail over",
   title: (host: string) => `Fail over ${host}`,
@@ -127,8 +137,8 @@ export const failoverWords = {
   off: "The machine is off",
   offHelp: "Make sure of this first. If the machine is only cut off from the network, its guests would run twice.",
   confirmOff: "Nothing was changed, because Mica cannot tell that the guests have stopped. Make sure that the machine is off, and confirm it.",
-  returning: (n: number) => `${plural(n, "item")} will fail over`,
-  staying: (n: number) => `${plural(n, "item")} will stay on the host`,
+  returning: (items: Kinds) => `${byKind(items)} will fail over`,
+  staying: (items: Kinds) => `${byKind(items)} will stay on the host`,
   buckets: "Fail over buckets",
   bucketsText: (server: string) => `Each bucket of ${server} is restored on another server, from its newest copy. The later writes stay on ${server}.`,
 };

@@ -74,8 +74,8 @@ export const actionWords = {
   terminate: (names: readonly string[], volumes: number) =>
     `${some(names)} and ${plural(volumes, "attached volume")} will be deleted. This cannot be undone.`,
   skipped: (names: readonly string[]) => `This action does not apply to ${some(names)}.`,
-  refused: (names: readonly string[], protection: string) =>
-    `The request was refused, because ${some(names)} ${names.length === 1 ? "has" : "have"} ${protection.toLowerCase()}.`,
+  guarded: (names: readonly string[], protection: string) =>
+    `${some(names)} ${names.length === 1 ? "has" : "have"} ${protection.toLowerCase()}.`,
   lift: (protection: string) => `Turn off ${protection.toLowerCase()}`,
   mustLift: (protection: string) => `To continue, select “Turn off ${protection.toLowerCase()}”.`,
   liftedOn: (name: string) => `the change to the protection of ${name}`,
