@@ -12,7 +12,7 @@ import (
 var ownsTerminal = []string{
 	"agent", "blocks", "guardian", "nfs", "objects", "server", "up", "upkeep", "events", "lab node",
 	"console", "cp", "exec", "ssh", "tunnel", "instance console", "instance cp", "instance exec", "instance ssh",
-	"doctor", "image build", "import", "init", "lab shell", "login",
+	"lab shell",
 }
 
 // showActivity makes a command show the activity line while it is silent, so that no new command can wait without a sign of life.

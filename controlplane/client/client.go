@@ -43,6 +43,8 @@ type Client struct {
 	Send   Transport
 	// Tries is how often a request is sent while the API is unreachable, fails or throttles. 0 is 8.
 	Tries int
+	// OnWait is told what a call begins to wait for, and returns a function that ends the wait. It may be nil.
+	OnWait func(what string) (end func())
 
 	answered atomic.Bool // the endpoint has responded at least once
 }
@@ -70,6 +72,14 @@ func New(web *http.Client, endpoint, region string, as Credentials, userAgent st
 		return web.Do(signed)
 	}
 	return &Client{Region: region, Send: send}
+}
+
+// BeginWait reports a wait to OnWait, until end is called.
+func (c *Client) BeginWait(what string) (end func()) {
+	if c.OnWait == nil {
+		return func() {}
+	}
+	return c.OnWait(what)
 }
 
 // Do calls an action. If the action takes a client token and the request has none, it sends a random one, so that a retry
@@ -170,9 +180,12 @@ func (c *Client) call(
 		if !retry(err) || try >= cmp.Or(c.Tries, defaultTries) || (try >= firstTries && !c.answered.Load()) {
 			break
 		}
+
+		end := c.BeginWait("Waiting to try " + action + " again")
 		if backoff.Sleep(ctx, backoff.Between(250*time.Millisecond, 30*time.Second).After(try)) {
 			requestID, err = "", nil
 		}
+		end()
 	}
 
 	if err != nil {

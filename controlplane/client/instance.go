@@ -45,6 +45,8 @@ func Printable(text string) string {
 // Await polls until an instance is in the state want. It fails, with the instance's reason, if the instance reaches
 // a state other than want and passing.
 func (c *Client) Await(ctx context.Context, i *gen.Instance, want, passing string) (*gen.Instance, error) {
+	defer c.BeginWait("Waiting for " + Label(i) + " to be " + want)()
+
 	var found []*gen.Instance
 	err := backoff.Quick.Poll(ctx, func() (_ bool, err error) {
 		found, err = c.Instances(ctx, Filter("instance-id", *i.InstanceId))

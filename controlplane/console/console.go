@@ -131,6 +131,7 @@ func New(cfg Config) *Console {
 	mux.HandleFunc("GET "+prefix+"manual/{path...}", c.signed(c.manual))
 	mux.HandleFunc("GET "+prefix+"downloads", c.signed(c.describeDownloads))
 	mux.HandleFunc("GET "+prefix+"downloads/mica", c.signed(downloadProgram))
+	mux.HandleFunc("GET "+prefix+"downloads/licenses.txt", c.signed(downloadLicenses))
 	mux.HandleFunc("GET "+prefix+"downloads/ca.pem", c.signed(c.serveCA))
 	mux.HandleFunc("GET "+prefix+"live", c.signed(c.live))
 	c.handleInstanceSnapshots(mux)

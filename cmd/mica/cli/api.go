@@ -185,10 +185,21 @@ func (a Profile) Connect() (*API, error) {
 
 	web := &http.Client{CheckRedirect: redirect.KeepHTTPS, Transport: t, Timeout: 5 * time.Minute}
 	keys := client.Credentials{AccessKey: a.AccessKey, Secret: a.SecretKey, Token: a.token}
-	return &API{
-		Client: client.New(web, a.Endpoint, a.Region, keys, useragent.CLI+"/"+Version), HTTP: web,
-		Endpoint: strings.TrimSuffix(a.Endpoint, "/"), Keys: keys,
-	}, nil
+	c := client.New(web, a.Endpoint, a.Region, keys, useragent.CLI+"/"+Version)
+	reportActivity(c)
+
+	return &API{Client: c, HTTP: web, Endpoint: strings.TrimSuffix(a.Endpoint, "/"), Keys: keys}, nil
+}
+
+// reportActivity makes the activity line show a client's waits and requests.
+func reportActivity(c *client.Client) {
+	c.OnWait = BeginActivity
+
+	send := c.Send
+	c.Send = func(r *http.Request, service string, body []byte) (*http.Response, error) {
+		defer beginRequest()()
+		return send(r, service, body)
+	}
 }
 
 // IsLocalOperator reports whether the client has the operator's key of a server on this machine. A profile may also

@@ -70,8 +70,9 @@ func Limit(cmd *cobra.Command, timeout time.Duration) (restore func()) {
 	return func() { cancel(); cmd.SetContext(outer) }
 }
 
-// Poll calls done until it returns true or an error, or until the command is interrupted.
-func Poll(cmd *cobra.Command, done func() (bool, error)) error {
+// Poll calls done until it returns true or an error, or until the command is interrupted. what is the text of the activity line.
+func Poll(cmd *cobra.Command, what string, done func() (bool, error)) error {
+	defer BeginActivity(what)()
 	return backoff.Between(50*time.Millisecond, 400*time.Millisecond).Poll(cmd.Context(), done)
 }
 

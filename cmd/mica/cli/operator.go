@@ -122,6 +122,7 @@ func (c *API) SignedRequest(ctx context.Context, method, path string, body []byt
 func GetHere[T any](cmd *cobra.Command, path string) (out T, err error) {
 	s, err := FindServer(cmd)
 	if err == nil {
+		defer beginRequest()()
 		err = s.Do(cmd.Context(), http.MethodGet, path, nil, &out)
 	}
 	return out, err
@@ -132,6 +133,8 @@ func request(cmd *cobra.Command, method, path string, in, out any) error {
 	if err != nil {
 		return err
 	}
+
+	defer beginRequest()()
 	return s.Do(cmd.Context(), method, path, in, out)
 }
 
@@ -194,9 +197,9 @@ func List[T any](cmd *cobra.Command, path string, header Row, row func(T) Row) e
 	return Show(cmd, path, func(cmd *cobra.Command, all []T) { Table(cmd, all, header, row) })
 }
 
-// Watch reads a path until done returns true or an error.
-func Watch[T any](cmd *cobra.Command, path string, done func(T) (bool, error)) error {
-	return Poll(cmd, func() (bool, error) {
+// Watch reads a path until done returns true or an error. what is the text of the activity line.
+func Watch[T any](cmd *cobra.Command, what, path string, done func(T) (bool, error)) error {
+	return Poll(cmd, what, func() (bool, error) {
 		now, err := Get[T](cmd, path)
 		if err != nil {
 			return false, err
@@ -215,6 +218,8 @@ func Stream(cmd *cobra.Command, path string, read func(io.Reader) error) error {
 	if err != nil {
 		return err
 	}
+
+	defer beginRequest()()
 	return s.Send(r, read)
 }
 

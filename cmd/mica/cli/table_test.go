@@ -3,7 +3,6 @@ package cli
 import (
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/jedib0t/go-pretty/v6/text"
 )
@@ -48,21 +47,5 @@ func TestTablesFitAndKeepTheirIDs(t *testing.T) {
 		if shown := strings.Contains(got, "eu-central-1a"); shown == strings.Contains(got, "zone") || (width >= 100 && !shown) {
 			t.Fatalf("at the width %d, the zone must be either shown or named below:\n%s", width, got)
 		}
-	}
-}
-
-func TestActivityLineStaysOutOfTheOutput(t *testing.T) {
-	var screen strings.Builder
-	began := time.Now()
-	line := &activityLine{terminal: &screen, text: "Backing up", began: began, lastOutput: began}
-	w := &activityWriter{line: line, w: &screen, onTerminal: true}
-
-	line.draw(began)
-	line.draw(began.Add(5 * time.Second))
-	_, _ = w.Write([]byte("Continue? "))
-	line.draw(began.Add(time.Hour))
-
-	if want := "/ Backing up (5s)\r\r" + strings.Repeat(" ", 17) + "\rContinue? "; screen.String() != want {
-		t.Errorf("got %q, want %q", screen.String(), want)
 	}
 }

@@ -23,7 +23,7 @@ func (c *API) Volumes(ctx context.Context, filters ...*gen.Filter) ([]*gen.Volum
 
 // AwaitVolume polls a volume until done returns true.
 func (c *API) AwaitVolume(ctx context.Context, id string, done func(*gen.Volume) bool) error {
-	SetActivity("Waiting for the volume %s", id)
+	defer BeginActivity("Waiting for the volume " + id)()
 	err := backoff.Quick.Poll(ctx, func() (bool, error) {
 		found, err := c.Volumes(ctx, client.Filter("volume-id", id))
 		if len(found) == 0 || *found[0].State == "error" {
@@ -42,6 +42,8 @@ func (c *API) GrowVolume(ctx context.Context, id string, gib int64) error {
 	if err := client.Call(ctx, c.Client, &gen.ModifyVolumeRequest{VolumeId: &id, Size: &gib}); err != nil {
 		return err
 	}
+
+	defer BeginActivity("Enlarging the volume " + id)()
 	return backoff.Quick.Poll(ctx, func() (bool, error) {
 		out, err := client.Do(ctx, c.Client, &gen.DescribeVolumesModificationsRequest{VolumeIds: []string{id}})
 		if err != nil || len(out.VolumesModifications) == 0 {

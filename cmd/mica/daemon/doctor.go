@@ -32,9 +32,11 @@ func doctorConfig(cfg *settings.Config) doctor.Config {
 	}
 }
 
-// HostChecks returns doctor's findings about this machine. The settings must have passed Check.
-func HostChecks(ctx context.Context, cfg *settings.Config) []doctor.Check {
-	return doctor.Run(ctx, doctorConfig(cfg))
+// HostChecks returns doctor's findings about this machine. The settings must have passed Check. onCheck is doctor.Config's.
+func HostChecks(ctx context.Context, cfg *settings.Config, onCheck func(number, total int)) []doctor.Check {
+	c := doctorConfig(cfg)
+	c.OnCheck = onCheck
+	return doctor.Run(ctx, c)
 }
 
 // incomingPorts lists the ports that other machines must reach with these settings.

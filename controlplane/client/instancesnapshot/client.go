@@ -29,6 +29,8 @@ func (c Client) step(format string, args ...any) {
 
 // settled waits until an instance is running or stopped.
 func (c Client) settled(ctx context.Context, id string) (i *gen.Instance, err error) {
+	defer c.API.BeginWait("Waiting for " + id + " to be running or stopped")()
+
 	err = backoff.Quick.Poll(ctx, func() (bool, error) {
 		out, err := client.Do(ctx, c.API, &gen.DescribeInstancesRequest{InstanceIds: []string{id}})
 		if err != nil {

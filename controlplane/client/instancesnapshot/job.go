@@ -99,6 +99,8 @@ func (c Client) PlanResize(ctx context.Context, instanceID, instanceType string)
 
 // Start begins a plan's job.
 func (c Client) Start(ctx context.Context, p *Plan) (*Job, error) {
+	defer c.API.BeginWait("Waiting for the server to start the job")()
+
 	token := strings.ToLower(rand.Text()[:12])
 	return patiently(ctx, func() (*jobs.Job, error) { return p.start(ctx, c.API, &token) })
 }
@@ -114,6 +116,8 @@ func (c Client) Run(ctx context.Context, p *Plan) (*Job, error) {
 
 // Await waits for a job's end, and returns an error unless it has succeeded.
 func (c Client) Await(ctx context.Context, id string) (j *Job, err error) {
+	defer c.API.BeginWait("Waiting for the job " + id)()
+
 	get := func() (*jobs.Job, error) {
 		out, err := client.Do(ctx, c.API, &jobs.GetJobRequest{JobId: &id})
 		return out.Job, err

@@ -208,6 +208,8 @@ func (c Client) Create(ctx context.Context, instanceID, name string) (string, er
 
 // Wait waits until a snapshot is available.
 func (c Client) Wait(ctx context.Context, id string) (s *Snapshot, err error) {
+	defer c.API.BeginWait("Waiting for the snapshot " + id)()
+
 	reported := -1
 	err = backoff.Quick.Poll(ctx, func() (bool, error) {
 		if s, err = c.Get(ctx, id); err != nil {

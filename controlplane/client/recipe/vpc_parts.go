@@ -129,6 +129,8 @@ func deleteNATGateway(ctx context.Context, api *client.Client, id *string) error
 	if err := client.Call(ctx, api, &gen.DeleteNatGatewayRequest{NatGatewayId: id}); err != nil {
 		return err
 	}
+
+	defer api.BeginWait("Waiting for the NAT gateway to be deleted")()
 	return backoff.Quick.Poll(ctx, func() (bool, error) {
 		out, err := client.Do(ctx, api, natInState(id, "deleting"))
 		return len(out.NatGateways) == 0, err

@@ -168,6 +168,7 @@ func awaitServer(ctx context.Context, api *client.Client, vpc, id string) error 
 	ctx, cancel := context.WithTimeout(ctx, VPNStartLimit)
 	defer cancel()
 
+	defer api.BeginWait("Waiting for the VPN server to start")()
 	return backoff.Quick.Poll(ctx, func() (bool, error) {
 		all, err := ManagedVPNs(ctx, api)
 		first := slices.IndexFunc(all, func(e *gen.ClientVpnEndpoint) bool { return ptr.Val(e.VpcId) == vpc })

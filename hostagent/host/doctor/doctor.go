@@ -83,6 +83,9 @@ type Config struct {
 
 	// Server means that this machine is only a server and not a host, so the checks for guests are skipped.
 	Server bool
+
+	// OnCheck is called before each check, whose number counts from 1. It may be nil.
+	OnCheck func(number, total int)
 }
 
 // checkLimit bounds each check, so that a hung check does not block the others.
@@ -114,6 +117,9 @@ func run(ctx context.Context, cfg Config, h *host) []Check {
 	}
 	results := make([]Check, len(checks))
 	for i, check := range checks {
+		if cfg.OnCheck != nil {
+			cfg.OnCheck(i+1, len(checks))
+		}
 		results[i] = runCheck(ctx, cfg, check)
 	}
 	return results

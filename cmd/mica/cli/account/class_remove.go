@@ -83,7 +83,8 @@ func runClassDeletion(cmd *cobra.Command, class adminapi.ClassDetails) error {
 	}
 
 	show := cli.Changes(cmd.ErrOrStderr())
-	err := cli.Watch(cmd, adminapi.PathClasses, func(all []adminapi.ClassView) (bool, error) {
+	what := "Deleting the accounts of the class " + class.Name
+	err := cli.Watch(cmd, what, adminapi.PathClasses, func(all []adminapi.ClassView) (bool, error) {
 		at := slices.IndexFunc(all, func(v adminapi.ClassView) bool {
 			return v.Name == class.Name && v.Created.Equal(class.Created)
 		})

@@ -152,7 +152,8 @@ func printAccountContents(w io.Writer, account adminapi.AccountContents) {
 func awaitAccount(cmd *cobra.Command, id string) (last adminapi.AccountStatus, err error) {
 	show := cli.Changes(cmd.ErrOrStderr())
 	if cmd.Name() == "reset" { // a teacher cannot list the accounts
-		err = cli.Watch(cmd, cli.Path("/v1/accounts", id, "contents"), func(a adminapi.AccountContents) (bool, error) {
+		what := "Deleting the resources of the account " + id
+		err = cli.Watch(cmd, what, cli.Path("/v1/accounts", id, "contents"), func(a adminapi.AccountContents) (bool, error) {
 			last = a.AccountStatus
 			show(last.Waiting...)
 			return last.State != model.AccountResetting, nil
@@ -160,7 +161,7 @@ func awaitAccount(cmd *cobra.Command, id string) (last adminapi.AccountStatus, e
 		return last, err
 	}
 
-	err = cli.Watch(cmd, "/v1/accounts", func(all []adminapi.AccountView) (bool, error) {
+	err = cli.Watch(cmd, "Deleting the account "+id, "/v1/accounts", func(all []adminapi.AccountView) (bool, error) {
 		last = adminapi.AccountStatus{State: accountDeleted}
 		if at := slices.IndexFunc(all, func(a adminapi.AccountView) bool { return a.ID == id }); at >= 0 {
 			last = all[at].AccountStatus

@@ -96,7 +96,7 @@ func change(cmd *cobra.Command, release string, in adminapi.AdvisoryChange) erro
 	var feed adminapi.AdvisoryView
 	err := cli.Call(cmd, http.MethodPut, cli.Path(adminapi.PathAdvisories, release), in)
 	if err == nil {
-		err = cli.Watch(cmd, adminapi.PathAdvisories, func(all feeds) (_ bool, err error) {
+		err = cli.Watch(cmd, "Loading the advisories of "+release, adminapi.PathAdvisories, func(all feeds) (_ bool, err error) {
 			feed, err = cli.Pick(all, osv.Release(release), "release", "mica advisory list", func(f adminapi.AdvisoryView) []string { return []string{f.Release} })
 			return !feed.Loading, err
 		})

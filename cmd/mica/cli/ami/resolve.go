@@ -221,6 +221,7 @@ func ImportFromCatalog(cmd *cobra.Command, c *cli.API, name, arch string) (strin
 
 	id, show := *begun.ImportTaskId, cli.Changes(cmd.ErrOrStderr())
 	cmd.PrintErrf("importing %s as task %s, which continues if you interrupt this command\n", name, id)
+	defer cli.BeginActivity("Waiting for the cloud to import " + name)()
 	var task *gen.ImportImageTask
 	err = backoff.Quick.Poll(ctx, func() (bool, error) {
 		out, err := client.Do(ctx, c.Client, &gen.DescribeImportImageTasksRequest{ImportTaskIds: []string{id}})

@@ -63,7 +63,7 @@ func verifyPeerCopies(cmd *cobra.Command, _ []string) error {
 		return errors.New("peer copies are off; run `mica peer-copies on`")
 	}
 
-	return cli.Watch(cmd, adminapi.PathPeerCopies, func(s backup.PeerStatus) (bool, error) {
+	return cli.Watch(cmd, "Verifying the copies", adminapi.PathPeerCopies, func(s backup.PeerStatus) (bool, error) {
 		pending := slices.DeleteFunc(slices.Clone(s.Items), func(i backup.PeerItem) bool { return !i.Pending || i.Problem != "" })
 		if len(pending) > 0 {
 			cli.SetActivity("Verifying: %d of %d copies are done", len(s.Items)-len(pending), len(s.Items))

@@ -27,7 +27,7 @@ func backupProgressCommand() *cobra.Command {
 // followRestore prints the progress whenever it changes, and returns an error unless everything was restored.
 func followRestore(cmd *cobra.Command, wait bool) error {
 	show := cli.Changes(cmd.OutOrStdout())
-	return cli.Watch(cmd, "/v1/backups/progress", func(p backup.Progress) (bool, error) {
+	return cli.Watch(cmd, "Waiting for the restore", "/v1/backups/progress", func(p backup.Progress) (bool, error) {
 		show(describeProgress(p))
 		switch {
 		case p.Done && len(p.Missing) > 0:

@@ -131,6 +131,8 @@ func (r *cloudRestore) run(place string) (err error) {
 	if err := daemon.CheckRestoreTarget(r.cfg); err != nil && !r.dryRun {
 		return err
 	}
+
+	cli.SetActivity("Reading and checking the backup")
 	plan, err := src.Plan(r.cmd.Context())
 	if err != nil {
 		return err
@@ -241,6 +243,8 @@ func (r *cloudRestore) asCluster() bool { return r.cfg.ClusterListen != "" && !r
 
 // prepare writes the data directory, and names the keys that the operator still has to copy there.
 func (r *cloudRestore) prepare(plan *backup.RestorePlan) error {
+	cli.SetActivity("Restoring the servers' state")
+
 	opt := daemon.RestoreOptions{Trial: r.trial, Stopped: r.stopped, Cluster: r.asCluster()}
 	if err := daemon.PrepareRestore(r.cmd.Context(), r.cfg, plan, r.infos[plan.State.Name], opt); err != nil {
 		return err
@@ -263,6 +267,8 @@ func runRestored(cmd *cobra.Command) error {
 			stop(context.Canceled)
 		}()
 	}
+
+	defer cli.PauseActivity()() // the server logs to the same terminal
 	if err := daemon.Up(ctx, cfg, ready); err != nil {
 		return err
 	}

@@ -87,7 +87,8 @@ func waitCommand() *cobra.Command {
 // watch prints a job's progress until it ends.
 func watch(cmd *cobra.Command, name string) (j backup.BucketJob, err error) {
 	show := cli.Changes(cmd.ErrOrStderr())
-	err = cli.Watch(cmd, cli.Path(path, name, "job"), func(now backup.BucketJob) (bool, error) {
+	what := "Waiting for the job of the bucket " + name
+	err = cli.Watch(cmd, what, cli.Path(path, name, "job"), func(now backup.BucketJob) (bool, error) {
 		if j = now; j.Stage != model.BucketJobEnded {
 			show(cli.WithReason(progress(j), cli.Printable(j.Waiting)))
 		}

@@ -50,7 +50,7 @@ func setAddress(cmd *cobra.Command, address string) error {
 
 	defer cli.Limit(cmd, time.Minute)()
 	state := "the leader does not respond"
-	err := cli.Poll(cmd, func() (held bool, _ error) {
+	err := cli.Poll(cmd, "Waiting for a server to hold the address", func() (held bool, _ error) {
 		if o, err := cli.Get[cluster.Overview](cmd, "/v1/cluster"); err == nil {
 			state, held = DescribeAddress(&o)
 		}

@@ -127,6 +127,8 @@ func clusterRemoveCommand() *cobra.Command {
 
 // removeMember repeats its request, because a leader that is to be removed first lets another server lead.
 func removeMember(cmd *cobra.Command, path string) (cluster.Removal, error) {
+	defer cli.BeginActivity("Waiting for the leader to remove the member")()
+
 	for try := 0; ; try++ {
 		out, err := cli.Send[cluster.Removal](cmd, http.MethodDelete, path, nil)
 

@@ -82,7 +82,7 @@ func awaitReaddress(cmd *cobra.Command, plan adminapi.ReaddressPlan) error {
 	var missing []string
 	recorded, problem := false, ""
 	excused := func(host string) bool { return slices.Contains(plan.Excused, host) }
-	err := cli.Poll(cmd, func() (bool, error) {
+	err := cli.Poll(cmd, "Waiting for the server and the hosts to use the new address", func() (bool, error) {
 		now, err := cli.Get[adminapi.ReaddressStatus](cmd, adminapi.PathReaddress)
 		if err != nil { // the server does not answer while it restarts
 			problem = cli.Either(cmd.Context().Err() == nil, err.Error(), problem)
@@ -129,7 +129,9 @@ func hintServer(cmd *cobra.Command, cfg *settings.Config, in adminapi.Readdress)
 	if err != nil || in.DryRun {
 		return cli.Report(cmd, err, "This machine is a host. Its agent would also look for a server at %s.\n", address)
 	}
-	if cli.Poll(cmd, func() (bool, error) { return confirmed(), nil }) != nil {
+
+	err = cli.Poll(cmd, "Waiting for the agent to find its server", func() (bool, error) { return confirmed(), nil })
+	if err != nil {
 		return fmt.Errorf("this machine is a host, and its agent has found no server at %s. Check the address, and "+
 			"that the agent runs. To change a server's address, run the command on that server", address)
 	}

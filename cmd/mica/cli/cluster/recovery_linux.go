@@ -190,7 +190,7 @@ func recoverRunning(cmd *cobra.Command) error {
 
 	defer cli.Limit(cmd, 5*time.Minute)()
 	var o cluster.Overview
-	err = cli.Poll(cmd, func() (bool, error) {
+	err = cli.Poll(cmd, "Waiting for the server to restart as the only server", func() (bool, error) {
 		o, _ = cli.Get[cluster.Overview](cmd, "/v1/cluster") // the server does not answer while it restarts
 		return o.Leader == out.Server && len(o.Servers) == 1, nil
 	})

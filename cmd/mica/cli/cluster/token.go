@@ -206,7 +206,7 @@ func ensureClusterPort(cmd *cobra.Command, role string) (string, error) {
 		return "", err
 	}
 	defer cli.Limit(cmd, 3*time.Minute)()
-	err = cli.Poll(cmd, func() (bool, error) {
+	err = cli.Poll(cmd, "Waiting for the server to restart with its cluster port", func() (bool, error) {
 		now, _ = cli.Get[joining](cmd, pathJoining) // the server does not answer while it restarts
 		return now.Address != "" || now.Failure != "", nil
 	})

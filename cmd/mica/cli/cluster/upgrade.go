@@ -93,6 +93,8 @@ func upgradeTo(cmd *cobra.Command, files []string) error {
 }
 
 func uploadPackage(cmd *cobra.Command, file, digest string) error {
+	defer cli.BeginActivity("Sending " + file + " to the server")()
+
 	server, err := cli.FindServer(cmd)
 	if err != nil {
 		return err

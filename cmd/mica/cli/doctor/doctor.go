@@ -46,6 +46,7 @@ func diagnose(cmd *cobra.Command, cfg *settings.Config) error {
 		for _, c := range checks {
 			if c.Fixable && c.Status != doctor.Pass {
 				cmd.PrintErrf("fixing %s: %s\n", c.Name, c.Fix)
+				cli.SetActivity("Fixing %s", c.Name)
 				if err := c.Apply(cmd.Context()); err != nil {
 					cmd.PrintErrf("  failed: %v\n", err)
 				}
@@ -78,8 +79,14 @@ const quick, slow = 5 * time.Second, 20 * time.Second
 
 // Checks checks this machine and, if a server runs here, the whole cloud. The settings must have passed Check.
 func Checks(cmd *cobra.Command, cfg *settings.Config) []doctor.Check {
+	defer cli.BeginActivity("Checking this machine")()
+	machine := daemon.HostChecks(cmd.Context(), cfg, func(number, total int) {
+		cli.SetActivity("Checking this machine: %d of %d", number, total)
+	})
+
+	cli.SetActivity("Checking the cloud")
 	return slices.Concat(
-		daemon.HostChecks(cmd.Context(), cfg),
+		machine,
 		unknownGuests(cmd, cfg),
 		certificateChecks(cmd, cfg),
 		judge(cmd, quick, "/v1/hosts", hostsCheck),

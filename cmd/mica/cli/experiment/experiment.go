@@ -95,6 +95,7 @@ func (c experimentClient) follow(begun *fis.Experiment, want string) error {
 	}
 
 	id, shown := e.ID, map[string]experimentState{}
+	defer cli.BeginActivity("Waiting for the experiment " + id + " to end")()
 	for polls := 1; e.Ended.IsZero(); polls++ {
 		for _, name := range slices.Sorted(maps.Keys(e.Actions)) {
 			if state := e.Actions[name].State; state != shown[name] && state.Status != "pending" {

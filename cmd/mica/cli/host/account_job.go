@@ -27,11 +27,7 @@ func AccountJobsCommand() *cobra.Command {
 	list := &cobra.Command{
 		Use: "list", Short: "List the jobs of all accounts, the newest first", Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			header := cli.Row{"job", "kind", "account", "of", "name", "state", "started", "detail"}
-			return ExplainOldLeader(cli.List(cmd, adminapi.PathAccountJobs, header, func(j jobs.Summary) cli.Row {
-				state, detail := cli.JobState(string(j.State), j.Error), cli.Printable(cmp.Or(j.Error, j.Progress, j.Result))
-				return cli.Row{j.ID, j.Kind, j.Account, cli.Printable(j.Subject), cli.Printable(j.Name), state, cli.Local(j.Created), detail}
-			}))
+			return ExplainOldLeader(cli.Show(cmd, adminapi.PathAccountJobs, printAccountJobs))
 		},
 	}
 
@@ -43,7 +39,8 @@ func AccountJobsCommand() *cobra.Command {
 		Use: "wait JOB", Short: "Show the progress of any account's job until it ends", Args: cobra.ExactArgs(1),
 		Example: "  mica job admin wait" + example,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			err := followAccountJob(cmd, args[0], "", func() {})
+			show := cli.Changes(cmd.ErrOrStderr())
+			err := followAccountJob(cmd, args[0], "", func(progress string) { show(progress) })
 			return cli.Report(cmd, ExplainOldLeader(err), "%s has succeeded.\n", args[0])
 		},
 	}
@@ -61,20 +58,30 @@ func AccountJobsCommand() *cobra.Command {
 	return cli.Group(group, cli.WithJSON(list), show, wait, cancel)
 }
 
+func printAccountJobs(cmd *cobra.Command, all []jobs.Summary) {
+	names := instanceNames(cmd)
+	header := cli.Row{"job", "kind", "account", "of", "name", "state", "started", "detail"}
+
+	cli.Table(cmd, all, header, func(j jobs.Summary) cli.Row {
+		of := cli.Label(names[j.Subject], cli.Printable(j.Subject))
+		state := cli.JobState(string(j.State), j.Error)
+		detail := cli.Printable(cmp.Or(j.Error, j.Progress, j.Result))
+		return cli.Row{j.ID, j.Kind, j.Account, of, cli.Printable(j.Name), state, cli.Local(j.Created), detail}
+	})
+}
+
 func jobNames(j jobs.Summary) []string { return []string{j.ID} }
 
-// followAccountJob prints a job's progress until it ends. instance may be empty; it shortens the server's answers. details runs after
-// each answer, and can print more.
-func followAccountJob(cmd *cobra.Command, id, instance string, details func()) error {
-	show := cli.Changes(cmd.ErrOrStderr())
-	err := cli.Watch(cmd, adminapi.PathAccountJobs+"?instance="+url.QueryEscape(instance), func(all []jobs.Summary) (bool, error) {
+// followAccountJob passes a job's progress to report until the job ends. instance may be empty; it shortens the server's answers.
+func followAccountJob(cmd *cobra.Command, id, instance string, report func(progress string)) error {
+	path := adminapi.PathAccountJobs + "?instance=" + url.QueryEscape(instance)
+	err := cli.Watch(cmd, "Waiting for the job "+id, path, func(all []jobs.Summary) (bool, error) {
 		j, err := cli.Pick(all, id, "job", "mica job admin list", jobNames)
 		if err != nil {
 			return false, err
 		}
 
-		details()
-		show(cli.Printable(j.Progress))
+		report(cli.Printable(j.Progress))
 		if j.State == model.JobFailed {
 			return false, fmt.Errorf("the %s of %s did not finish: %s", j.Kind, cli.Printable(j.Subject), cli.Printable(j.Error))
 		}

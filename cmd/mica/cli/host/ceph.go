@@ -101,7 +101,7 @@ func changeCeph(cmd *cobra.Command, in cephcluster.Change) error {
 		return err
 	}
 	show := cli.Changes(cmd.ErrOrStderr())
-	err = cli.Watch(cmd, adminapi.PathCeph, func(s cephcluster.Status) (bool, error) {
+	err = cli.Watch(cmd, "Waiting for the hosts to change Ceph", adminapi.PathCeph, func(s cephcluster.Status) (bool, error) {
 		if s.Storage == "" || (s.Generation >= p.Generation && len(s.Pending) == 0) {
 			printCeph(cmd, s)
 			return true, nil
@@ -164,7 +164,7 @@ func printCephHealth(cmd *cobra.Command, s cephcluster.Status) {
 // awaitCephStop waits until Ceph can do without a drained host. Without wait, it only warns.
 func awaitCephStop(cmd *cobra.Command, host string, wait bool) error {
 	show := cli.Changes(cmd.ErrOrStderr())
-	return cli.Watch(cmd, hostPath(host), func(h adminapi.HostDetail) (bool, error) {
+	return cli.Watch(cmd, "Waiting until Ceph can do without "+host, hostPath(host), func(h adminapi.HostDetail) (bool, error) {
 		if h.CephMiB == 0 {
 			return true, nil
 		}

@@ -190,7 +190,8 @@ func drainCommand() *cobra.Command {
 					"and `mica host retire %[1]s` moves them.\n",
 					args[0], cli.Counted(len(out.Stays), "item"))
 			}
-			err = cli.Watch(cmd, hostPath(args[0]), func(h adminapi.HostDetail) (bool, error) {
+			what := "Waiting for the instances and file systems to leave " + args[0]
+			err = cli.Watch(cmd, what, hostPath(args[0]), func(h adminapi.HostDetail) (bool, error) {
 				leaves := func(f adminapi.FileSystemView) bool { return f.Leaving }
 				if wait && (len(h.Instances) > 0 || slices.ContainsFunc(h.FileSystems, leaves)) {
 					return false, nil

@@ -2,12 +2,10 @@ package host
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"io"
 	"net/http"
 	"net/url"
-	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -15,7 +13,6 @@ import (
 	"github.com/micacloud/mica/cmd/mica/cli"
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/client/operator"
-	"github.com/micacloud/mica/controlplane/state/model"
 )
 
 // InstanceCommand returns `mica instance`, with the operator's subcommands and the users' verbs.
@@ -24,98 +21,6 @@ func InstanceCommand(verbs ...*cobra.Command) *cobra.Command {
 		Use: "instance", Short: "Manage, migrate and adopt instances",
 	},
 		append(verbs, migrateCommand(), adminCommand(), adoptCommand(), endCommand())...)
-}
-
-func migrateCommand() *cobra.Command {
-	var to string
-	var wait bool
-	c := &cobra.Command{
-		Use: "migrate NAME|ID", Short: "Move a running or stopped instance to another host", Args: cobra.ExactArgs(1),
-		Long: "Move a running instance to another host in the same zone without stopping it. Its network connections stay\n" +
-			"open. Volumes on the host's local disk are copied, and volumes on shared storage are not.\n" +
-			"A stopped instance stays stopped, and only its volumes move.\n\n" +
-			"If either host fails during the migration, the instance either keeps running on one of them or reports why it\n" +
-			"stopped.",
-		Example: "  mica instance migrate web\n" +
-			"  mica instance migrate i-0123456789abcdef0 --to h2",
-		RunE: func(cmd *cobra.Command, args []string) error {
-			path := cli.Path("/v1/instances", args[0], "migrate") + cli.Either(to == "", "", "?to="+url.QueryEscape(to))
-			m, err := cli.Post[adminapi.Migration](cmd, path, nil)
-			if err != nil {
-				return err
-			}
-			if len(m.Volumes) > 0 {
-				cli.Printf(cmd, "moving the volumes of %s from %s to %s\n", m.Instance, m.From, m.To)
-			} else {
-				cli.Printf(cmd, "migrating %s from %s to %s, as boot %d (%s)\n", m.Instance, m.From, m.To, m.Epoch, m.Why)
-			}
-			if m.Job != "" {
-				cmd.PrintErrf("The migration is %s. It continues if this command ends.\n", m.Job)
-			}
-			if !wait {
-				return nil
-			}
-			return followMigration(cmd, m)
-		},
-	}
-	c.Flags().StringVar(&to, "to", "", "name or ID of the destination `host` (default: chosen by the scheduler)")
-	c.Flags().BoolVar(&wait, "wait", true, "show progress and wait until the migration finishes")
-	cli.CompleteFlag(c, "to", Names.Complete)
-	return c
-}
-
-// followMigration waits for a migration's job. It then follows the boot or the volumes, because the timeline
-// can end after the job, and during an upgrade there is no job.
-func followMigration(cmd *cobra.Command, m adminapi.Migration) error {
-	cli.SetActivity("Migrating %s", m.Instance)
-	steps := moveSteps{cmd: cmd, migration: m, shown: map[string]bool{}}
-	if m.Job != "" {
-		err := followAccountJob(cmd, m.Job, m.Instance, func() {
-			if len(m.Volumes) == 0 {
-				_, _ = steps.print() // the job says how the migration ends
-			}
-		})
-		if err != nil {
-			return err
-		}
-	}
-
-	if len(m.Volumes) > 0 {
-		return followVolumes(cmd, m.To, m.Volumes...)
-	}
-	return cli.Poll(cmd, steps.print)
-}
-
-// moveSteps is the timeline of the boot that a running instance moves to.
-type moveSteps struct {
-	cmd       *cobra.Command
-	migration adminapi.Migration
-	shown     map[string]bool
-}
-
-// print prints the new steps, and reports whether the guest runs on its new host.
-func (s moveSteps) print() (resumed bool, _ error) {
-	m := s.migration
-	boots, err := cli.Get[[]*model.Boot](s.cmd, cli.Path("/v1/instances", m.Instance, "boots"))
-	if err != nil {
-		return false, err
-	}
-	at := slices.IndexFunc(boots, func(b *model.Boot) bool { return b.Epoch == m.Epoch })
-	if at < 0 {
-		return false, fmt.Errorf("instance %s no longer has boot %d; see `mica explain instance %[1]s`", m.Instance, m.Epoch)
-	}
-
-	b := boots[at]
-	for _, step := range b.Steps {
-		if !s.shown[step.Name] {
-			s.shown[step.Name] = true
-			cli.Printf(s.cmd, "  %+8.3fs  %-18s %s\n", step.At.Sub(b.Created).Seconds(), step.Name, step.Detail)
-		}
-	}
-	if b.Phase >= model.PhaseEnded {
-		return false, errors.New(b.Reason.Message)
-	}
-	return s.shown["resumed"], nil
 }
 
 // MoveVolumeCommand returns `mica volume move`.
@@ -160,6 +65,17 @@ func MoveVolumeCommand() *cobra.Command {
 	return move
 }
 
+// instanceNames returns the names of all accounts' instances by their IDs. Names only help the reader, so it ignores errors.
+func instanceNames(cmd *cobra.Command) map[string]string {
+	all, _ := cli.Get[[]operator.InstanceView](cmd, "/v1/instances")
+
+	names := map[string]string{}
+	for _, i := range all {
+		names[i.ID] = i.Name
+	}
+	return names
+}
+
 func volumeMovePath(id string) string { return cli.Path("/v1/volumes", id, "move") }
 
 // followVolumes waits until volumes have arrived on a host.
@@ -167,7 +83,7 @@ func followVolumes(cmd *cobra.Command, host string, volumes ...string) error {
 	for _, id := range volumes {
 		var place adminapi.VolumePlace
 		show := cli.Changes(cmd.ErrOrStderr())
-		err := cli.Watch(cmd, volumeMovePath(id), func(now adminapi.VolumePlace) (bool, error) {
+		err := cli.Watch(cmd, "Copying "+id+" to its new host", volumeMovePath(id), func(now adminapi.VolumePlace) (bool, error) {
 			place = now
 			show(cli.Either(now.Problem == "", "", id+": "+now.Problem))
 			return now.From == "", nil

@@ -54,6 +54,7 @@ func RunJob(cmd *cobra.Command, obstacles int, start func() (maintenance.Job, er
 
 // followJob prints a job's progress until it ends. It waits for the servers, which the job itself restarts.
 func followJob(cmd *cobra.Command, id string) error {
+	defer cli.BeginActivity("Waiting for the job " + id)()
 	show, logged := cli.Changes(cmd.OutOrStdout()), 0
 	err := backoff.Between(100*time.Millisecond, 2*time.Second).Poll(cmd.Context(), func() (bool, error) {
 		all, err := cli.Get[[]maintenance.Job](cmd, adminapi.PathJobs)

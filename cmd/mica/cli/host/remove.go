@@ -193,7 +193,7 @@ func retireHostCommand() *cobra.Command {
 
 func followRetirement(cmd *cobra.Command, host, path string) error {
 	show := cli.Changes(cmd.OutOrStdout())
-	return cli.Watch(cmd, path, func(s retire.Status) (bool, error) {
+	return cli.Watch(cmd, "Moving the instances and data off "+host, path, func(s retire.Status) (bool, error) {
 		switch {
 		case !s.Retiring:
 			return false, fmt.Errorf("%s was uncordoned, and is no longer being emptied", host)

@@ -37,7 +37,8 @@ func replicateNowCommand() *cobra.Command {
 // followReplica waits until the replica that was requested is complete.
 func followReplica(cmd *cobra.Command, id string) (last replication.Status, err error) {
 	show := cli.Changes(cmd.ErrOrStderr())
-	err = cli.Watch(cmd, cli.Path(adminapi.PathReplication, id), func(s replication.Status) (bool, error) {
+	what := "Waiting for the replica of " + id
+	err = cli.Watch(cmd, what, cli.Path(adminapi.PathReplication, id), func(s replication.Status) (bool, error) {
 		last = s
 		switch problem := cli.Printable(s.Problem); {
 		case s.Seconds == 0:

@@ -116,7 +116,8 @@ func changePool(cmd *cobra.Command, method string, args []string, in adminapi.Po
 	if done.OnDefaultDisk {
 		cmd.PrintErrf("Warning: %s is on the same file system as the default pool. Check that its disk is mounted.\n", in.Path)
 	}
-	return cli.Watch(cmd, adminapi.PathPools, func(all []adminapi.PoolView) (bool, error) {
+	what := "Waiting for " + args[0] + " to report its pools"
+	return cli.Watch(cmd, what, adminapi.PathPools, func(all []adminapi.PoolView) (bool, error) {
 		all = slices.DeleteFunc(all, func(p adminapi.PoolView) bool { return p.Host != done.Host })
 		known := slices.ContainsFunc(all, func(p adminapi.PoolView) bool {
 			return p.Name == args[1] && p.Path == done.Path && slices.Equal(p.Types, done.Types)
@@ -149,7 +150,7 @@ func removePoolCommand() *cobra.Command {
 // followPoolMove waits until a volume's move to a pool has ended.
 func followPoolMove(cmd *cobra.Command, id, pool string) error {
 	show := cli.Changes(cmd.ErrOrStderr())
-	return cli.Watch(cmd, volumeMovePath(id), func(now adminapi.VolumePlace) (bool, error) {
+	return cli.Watch(cmd, "Moving "+id+" to the pool "+pool, volumeMovePath(id), func(now adminapi.VolumePlace) (bool, error) {
 		switch {
 		case now.ToPool != "":
 			show(cli.WithReason(fmt.Sprintf("%d%%", now.Percent), now.Problem))

@@ -208,6 +208,7 @@ func importURL(cmd *cobra.Command, source string, digest download.Digest, in adm
 		return aliasImported(cmd, ami)
 	}
 
+	cli.SetActivity("Downloading, checking and storing the image")
 	stored, err := fetchImage(cmd, source, digest, in)
 	if err != nil {
 		return fmt.Errorf("import %s: %w", source, err)
@@ -275,6 +276,7 @@ func progress(r io.Reader, total int64) (shown io.Reader, done func()) {
 }
 
 func progressLines(r io.Reader, total int64) (shown io.Reader, done func()) {
+	resume := cli.PauseActivity()
 	c, of := &counter{r: r}, cli.Either(total > 0, " of "+mib(total), "")
 	ctx, stop := context.WithCancel(context.Background())
 	go func() {
@@ -282,7 +284,10 @@ func progressLines(r io.Reader, total int64) (shown io.Reader, done func()) {
 			fmt.Fprintf(os.Stderr, "downloaded %s%s\n", mib(c.n.Load()), of)
 		}
 	}()
-	return c, stop
+	return c, func() {
+		stop()
+		resume()
+	}
 }
 
 // counter counts the bytes of a reader. It also keeps the reader's failure, which an HTTP client reports less clearly.

@@ -55,12 +55,16 @@ func imageExportCommand() *cobra.Command {
 		}
 		part := args[1] + ".part"
 		defer os.Remove(part)
+
+		cli.SetActivity("Downloading the snapshot %s", snapshot)
 		if err := fetchSnapshot(cmd.Context(), api, snapshot, part); err != nil {
 			return err
 		}
 		if as == imagestore.FormatRaw {
 			return os.Rename(part, args[1])
 		}
+
+		cli.SetActivity("Converting the disk to %s", as)
 		return convertFile(cmd.Context(), part, args[1], as)
 	})
 	c.Flags().StringVar(&format, "format", "",

@@ -146,7 +146,7 @@ func (p *platformValue) Set(value string) error {
 // awaitImage waits while hosts make snapshots of the other disks of an imported OVA.
 func awaitImage(cmd *cobra.Command, id string) error {
 	show := cli.Changes(cmd.ErrOrStderr())
-	return cli.Watch(cmd, "/v1/images", func(all []*model.Image) (bool, error) {
+	return cli.Watch(cmd, "Waiting for the other disks of "+id, "/v1/images", func(all []*model.Image) (bool, error) {
 		at := slices.IndexFunc(all, func(i *model.Image) bool { return i.ID == id })
 		switch {
 		case at >= 0 && all[at].State == lifecycle.ImageAvailable:

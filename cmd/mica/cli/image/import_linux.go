@@ -110,6 +110,8 @@ func imageSource(arg string) (source string, isURL bool, err error) {
 }
 
 func importImage(cmd *cobra.Command, path string, in adminapi.Image) (err error) {
+	cli.SetActivity("Checking and storing %s", filepath.Base(path))
+
 	completeArch(cmd, &in)
 	if in.Path, err = filepath.Abs(path); err != nil {
 		return err
@@ -138,6 +140,7 @@ func imageBuildCommand() *cobra.Command {
 				return fmt.Errorf("--suite applies only to debian, not to %s", args[0])
 			}
 			image := deploy.Image{Name: args[0], Suite: suite, Arch: cpuarch.Arch(in.Arch)}
+			cli.SetActivity("Building the image %s", args[0])
 			if only != "" {
 				return cli.Report(cmd, deploy.BuildImage(cmd.Context(), image, only, cmd.ErrOrStderr()), "%s\n", only)
 			}

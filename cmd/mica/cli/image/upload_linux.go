@@ -60,6 +60,7 @@ func imageUploadCommand() *cobra.Command {
 		}
 
 		u := &imageUpload{api: api, say: cmd.ErrOrStderr(), name: name}
+		cli.SetActivity("Checking and converting %s", args[0])
 		disk, raw, done, err := openDisk(cmd.Context(), args[0], imagestore.Format(format))
 		if err != nil {
 			return err
@@ -76,6 +77,8 @@ func imageUploadCommand() *cobra.Command {
 		if mode == "" && architecture != string(cpuarch.ARM64) { // arm64 has only UEFI, whatever the disk looks like
 			mode = disk.BootMode
 		}
+
+		cli.SetActivity("Uploading %s", args[0])
 		if err := u.send(cmd.Context(), disk, raw); err != nil {
 			return err
 		}
@@ -205,6 +208,7 @@ func (u *imageUpload) send(ctx context.Context, disk *imagestore.Disk, raw *imag
 		}
 	}
 
+	defer cli.BeginActivity("Waiting for the cloud to check the snapshot " + u.Snapshot)()
 	return backoff.Quick.Poll(ctx, func() (bool, error) {
 		state, err := u.state(ctx)
 		if err == nil && state != "pending" && state != "completed" {

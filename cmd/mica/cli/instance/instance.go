@@ -60,7 +60,7 @@ type Machine struct {
 func onInstances(c *cobra.Command, run func(*cobra.Command, *cli.API, *gen.Instance) error) *cobra.Command {
 	c.Args = cobra.MinimumNArgs(1)
 	return cli.OnAPI(c, func(cmd *cobra.Command, api *cli.API, args []string) error {
-		all, err := findInstances(cmd.Context(), api, args)
+		all, err := findInstances(cmd, api, args)
 		if err != nil {
 			return err
 		}
@@ -99,7 +99,7 @@ func stopCommand() *cobra.Command {
 }
 
 func stopInstances(cmd *cobra.Command, c *cli.API, names []string) error {
-	all, err := findInstances(cmd.Context(), c, names)
+	all, err := findInstances(cmd, c, names)
 	if cli.Bool(cmd, "all") {
 		all, err = agreeToStopAll(cmd, c)
 	}
@@ -198,10 +198,13 @@ func mainAddress(i *gen.Instance) string {
 }
 
 // findInstances returns the instances that the arguments name, each once. It fails if any name is unknown.
-func findInstances(ctx context.Context, c *cli.API, names []string) ([]*gen.Instance, error) {
+func findInstances(cmd *cobra.Command, c *cli.API, names []string) ([]*gen.Instance, error) {
 	var all []*gen.Instance
 	for _, name := range names {
-		i, err := c.FindInstance(ctx, name)
+		i, err := c.FindInstance(cmd.Context(), name)
+		if errors.Is(err, cli.ErrNoInstance) {
+			return nil, adviseAdmin(cmd, name, err)
+		}
 		if err != nil {
 			return nil, err
 		}
@@ -249,7 +252,7 @@ func rmCommand() *cobra.Command {
 
 func removeInstances(cmd *cobra.Command, c *cli.API, names []string) error {
 	ctx := cmd.Context()
-	all, err := findInstances(ctx, c, names)
+	all, err := findInstances(cmd, c, names)
 	if err != nil {
 		return err
 	}

@@ -136,9 +136,10 @@ func listJobs(cmd *cobra.Command, c *snapshotClient, args []string) error {
 	}
 	all, err := c.ListJobs(cmd.Context(), subject)
 	return cli.Result(cmd, all, err, func() {
+		label := c.api.InstanceLabels(cmd.Context(), cli.Map(all, instanceOf))
 		header := cli.Row{"job", "kind", "instance", "name", "state", "started", "detail"}
 		cli.Table(cmd, all, header, func(j *instancesnapshot.Job) cli.Row {
-			return cli.Row{j.ID, j.Kind, instanceOf(j), j.Name, cli.JobState(j.State, j.Error), cli.Local(j.Created),
+			return cli.Row{j.ID, j.Kind, label(instanceOf(j)), j.Name, cli.JobState(j.State, j.Error), cli.Local(j.Created),
 				cmp.Or(j.Error, j.Progress, j.Result)}
 		})
 	})

@@ -101,6 +101,8 @@ func passwordData(cmd *cobra.Command, c *cli.API, i *gen.Instance, wait bool) (s
 			return "", fmt.Errorf("%s has not printed a password yet; "+
 				"add --wait, or check that its image runs the script from `mica password --script`", client.Label(i))
 		}
+
+		cli.SetActivity("Waiting for %s to print its password", client.Label(i))
 		if !backoff.Sleep(ctx, 2*time.Second) {
 			return "", ctx.Err()
 		}

@@ -92,8 +92,13 @@ func parseSource(text string) (netip.Prefix, error) {
 
 func (f *firewall) list([]string) error {
 	return cli.Result(f.cmd, f.rules, nil, func() {
+		sharedWith := map[string]string{}
+		for group := range f.groupNames {
+			sharedWith[group] = f.describeOthers(group)
+		}
+
 		cli.Table(f.cmd, f.rules, cli.Row{"ports", "from", "security group", "shared with", "id"}, func(r openPort) cli.Row {
-			return cli.Row{r.ports(), r.Source, cli.Printable(r.GroupName), summarize(r.SharedWith), r.ID}
+			return cli.Row{r.ports(), r.Source, cli.Printable(r.GroupName), sharedWith[r.GroupID], r.ID}
 		})
 	})
 }
@@ -175,9 +180,10 @@ func (f *firewall) groupToOpen() (string, error) {
 func (f *firewall) confirmShared(groups ...string) error {
 	shared := false
 	for _, id := range groups {
-		if others := f.others[id]; len(others) > 0 {
+		if len(f.others[id]) > 0 {
 			shared = true
-			f.cmd.PrintErrf("The security group %s is shared, so the change also applies to %s.\n", cli.Label(f.groupNames[id], id), summarize(others))
+			f.cmd.PrintErrf("The security group %s is shared, so the change also applies to %s.\n",
+				cli.Label(f.groupNames[id], id), f.describeOthers(id))
 		}
 	}
 	if !shared {

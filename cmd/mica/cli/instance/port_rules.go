@@ -65,13 +65,22 @@ func formatPorts(p recipe.Ports) string {
 	return fmt.Sprintf("%d-%d/%s", p.From, p.To, p.Protocol)
 }
 
-// summarize lists the first few of some IDs.
-func summarize(ids []string) string {
-	const shown = 3
-	if len(ids) <= shown {
-		return strings.Join(ids, ", ")
+// mostSummarized is how many items summarize lists.
+const mostSummarized = 3
+
+// summarize lists the first few of some items.
+func summarize(items []string) string {
+	if len(items) <= mostSummarized {
+		return strings.Join(items, ", ")
 	}
-	return fmt.Sprintf("%s and %d more", strings.Join(ids[:shown], ", "), len(ids)-shown)
+	return fmt.Sprintf("%s and %d more", strings.Join(items[:mostSummarized], ", "), len(items)-mostSummarized)
+}
+
+// describeOthers names the first few of the other instances and interfaces that use a group.
+func (f *firewall) describeOthers(group string) string {
+	others := f.others[group]
+	label := f.api.InstanceLabels(f.cmd.Context(), others[:min(len(others), mostSummarized)])
+	return summarize(cli.Map(others, label))
 }
 
 // onFirewall makes a command run with the firewall of the instance in its first argument.

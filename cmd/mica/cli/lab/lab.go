@@ -92,6 +92,8 @@ func labUp() *cobra.Command {
 			if err != nil {
 				return err
 			}
+
+			cli.SetActivity("Waiting for the lab's servers and hosts to start")
 			if err := l.Up(cmd.Context()); err != nil {
 				return err
 			}

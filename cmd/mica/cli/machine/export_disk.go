@@ -14,6 +14,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/micacloud/mica/cmd/mica/cli"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ebs"
 	"github.com/micacloud/mica/controlplane/client"
 	"github.com/micacloud/mica/controlplane/client/instancesnapshot"
@@ -144,6 +145,8 @@ func createQcow2(ctx context.Context, path string, gib int) error {
 // writeQcow2 lets write change a disk through qemu-nbd, so that no raw copy needs space. qemu-nbd closes the file and exits
 // when its only client disconnects, even if that client was killed.
 func writeQcow2(ctx context.Context, path string, write func(*blocks.Client) error) error {
+	defer cli.BeginActivity("Writing " + filepath.Base(path))()
+
 	dir, err := os.MkdirTemp("", "mica-export-") // the path of a socket must be short
 	if err != nil {
 		return err

@@ -160,6 +160,7 @@ func (o *importer) choose(ctx context.Context, names []string) (_ []string, err 
 		return names, nil
 	}
 
+	cli.SetActivity("Listing the machines of %s", o.from)
 	switch names, err = o.source.list(ctx); {
 	case err != nil:
 		return nil, err
@@ -172,6 +173,8 @@ func (o *importer) choose(ctx context.Context, names []string) (_ []string, err 
 }
 
 func (i *machineImport) importMachine(ctx context.Context) (err error) {
+	defer cli.BeginActivity("Reading the definition and the disks of " + i.Source)()
+
 	if i.Machine, err = i.source.describe(ctx, i.Source); err != nil {
 		return err
 	}
@@ -191,6 +194,7 @@ func (i *machineImport) importMachine(ctx context.Context) (err error) {
 	}
 	i.printPlan()
 	if err == nil && earlier == nil { // an earlier job holds the name and the quota itself
+		cli.SetActivity("Waiting for the cloud to check the plan")
 		err = i.check(ctx)
 	}
 	if err != nil || i.dryRun {
@@ -217,6 +221,7 @@ func (i *machineImport) importMachine(ctx context.Context) (err error) {
 // convertInto replaces the planned machine with the converted machine.
 func (i *machineImport) convertInto(ctx context.Context, c converter, dir string) error {
 	i.cmd.PrintErrf("Converting the disks in %s\n", dir)
+	cli.SetActivity("Converting the disks of %s", i.Machine.Name)
 	m, err := c.convert(ctx, i.Source, dir)
 	if err != nil {
 		return err

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/micacloud/mica/cmd/mica/cli"
 	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/internal/base/ptr"
 	"github.com/micacloud/mica/internal/guest/machine"
@@ -78,8 +79,10 @@ func (s *v2vSource) vmx(name string) (*sourceHost, string) {
 
 func (s *v2vSource) list(ctx context.Context) ([]string, error) {
 	// virsh asks for the password on the terminal.
+	defer cli.LendTerminal("Listing the machines of " + s.uri)()
+
 	c := exec.CommandContext(ctx, "virsh", "--readonly", "--connect", s.uri, "list", "--all", "--name")
-	c.Stdin, c.Stderr = s.cmd.InOrStdin(), s.cmd.ErrOrStderr()
+	c.Stdin, c.Stderr = s.cmd.InOrStdin(), cli.Unwrap(s.cmd.ErrOrStderr())
 	out, err := c.Output()
 	if err != nil {
 		return nil, fmt.Errorf("list the machines with virsh: %w", err)
@@ -116,6 +119,10 @@ func (s *v2vSource) describe(ctx context.Context, name string) (*machine.Machine
 			return nil, fmt.Errorf("%w; install the packages virt-v2v, nbdkit and libnbd-bin", err)
 		}
 	}
+
+	if s.uri != "" || s.esxi != nil { // virt-v2v may ask for a password
+		defer cli.LendTerminal("Reading the definition of " + name)()
+	}
 	out, err := s.host.run(ctx, s.arguments(name, "-o", "null", "--print-source")...)
 	if err != nil {
 		return nil, err
@@ -141,9 +148,13 @@ func (s *v2vSource) uuid(ctx context.Context, name string) (string, error) {
 }
 
 func (s *v2vSource) convert(ctx context.Context, name, dir string) (*machine.Machine, error) {
+	// virt-v2v shows its own progress, and may ask for a password.
+	defer cli.PauseActivity()()
+	terminal := cli.Unwrap(s.cmd.ErrOrStderr())
+
 	words := s.arguments(name, "-o", "local", "-os", dir, "-of", "qcow2", "-on", "machine")
 	c := exec.CommandContext(ctx, words[0], words[1:]...)
-	c.Stdin, c.Stdout, c.Stderr = s.cmd.InOrStdin(), s.cmd.ErrOrStderr(), s.cmd.ErrOrStderr()
+	c.Stdin, c.Stdout, c.Stderr = s.cmd.InOrStdin(), terminal, terminal
 	c.Cancel = func() error { return c.Process.Signal(os.Interrupt) } // so that it ends its own helpers
 	if err := c.Run(); err != nil {
 		return nil, fmt.Errorf("virt-v2v could not convert the machine, for the reason above: %w", err)

@@ -33,7 +33,7 @@ func (h *sourceHost) shell(ctx context.Context, forward, script string, args ...
 
 		// All commands share one connection, so SSH asks for a password only once.
 		words = append([]string{"ssh", "-T", "-oControlMaster=auto", "-oControlPersist=30", "-oServerAliveInterval=15",
-			"-S", filepath.Join(h.dir, "ssh")}, h.options...)
+			"-S", h.controlSocket()}, h.options...)
 		if forward != "" {
 			words = append(words, "-oExitOnForwardFailure=yes", "-L", forward)
 		}
@@ -44,6 +44,20 @@ func (h *sourceHost) shell(ctx context.Context, forward, script string, args ...
 	return c
 }
 
+// controlSocket exists while the shared SSH connection does.
+func (h *sourceHost) controlSocket() string { return filepath.Join(h.dir, "ssh") }
+
+// allowLogin leaves the terminal to ssh if the next command opens the connection, because ssh may then ask for a password.
+func (h *sourceHost) allowLogin() (end func()) {
+	if h.target == "" {
+		return func() {}
+	}
+	if _, err := os.Stat(h.controlSocket()); err == nil {
+		return func() {}
+	}
+	return cli.LendTerminal("Connecting to " + h.target)
+}
+
 // run returns a program's output.
 func (h *sourceHost) run(ctx context.Context, words ...string) (string, error) {
 	return h.script(ctx, words[0], `command -v "$1" >/dev/null || { echo "it is not installed" >&2; exit 127; }; exec "$@"`, words...)
@@ -51,6 +65,8 @@ func (h *sourceHost) run(ctx context.Context, words ...string) (string, error) {
 
 // script returns the output of a script. An error calls it by its name.
 func (h *sourceHost) script(ctx context.Context, name, script string, args ...string) (string, error) {
+	defer h.allowLogin()()
+
 	var stderr bytes.Buffer
 	c := h.shell(ctx, "", script, args...)
 	c.Stderr = &stderr
@@ -72,6 +88,8 @@ const untilReleased = `; trap exit HUP INT TERM PIPE; echo mica-ready; read -r _
 
 // hold starts a script, and keeps it until release is called.
 func (h *sourceHost) hold(ctx context.Context, forward, script string, args ...string) (release func(), _ error) {
+	defer h.allowLogin()()
+
 	var stderr bytes.Buffer
 	ctx, cancel := context.WithCancel(ctx)
 	c := h.shell(ctx, forward, script+untilReleased, args...)
@@ -110,7 +128,7 @@ func (h *sourceHost) serve(ctx context.Context, d machine.Disk) (socket string, 
 // close ends the shared connection.
 func (h *sourceHost) close() {
 	if h.target != "" {
-		_ = exec.Command("ssh", "-S", filepath.Join(h.dir, "ssh"), "-O", "exit", "--", h.target).Run() // it also ends by itself
+		_ = exec.Command("ssh", "-S", h.controlSocket(), "-O", "exit", "--", h.target).Run() // it also ends by itself
 	}
 }
 

@@ -31,6 +31,8 @@ func (o *importer) listMachines(ctx context.Context, names []string) error {
 
 // survey reads a machine's definition, and finds the instance of an earlier import.
 func (i *machineImport) survey(ctx context.Context) (err error) {
+	defer cli.BeginActivity("Reading the definition of " + i.Source)()
+
 	i.Machine, err = i.source.describe(ctx, i.Source)
 	if err != nil {
 		return err

@@ -52,6 +52,8 @@ var errChanged = errors.New("a disk was written to")
 
 // transfer uploads the disks, and returns the job that creates the instance. It continues an earlier job if it can.
 func (i *machineImport) transfer(ctx context.Context, earlier *instancesnapshot.Job) (job string, _ error) {
+	defer cli.BeginActivity("Checking the files of " + i.Machine.Name)()
+
 	request, err := i.request(ctx)
 	if err != nil {
 		return "", err
@@ -116,6 +118,7 @@ func (t *transfer) resume(ctx context.Context, id string, timesSuffice bool) err
 	same := was.Plan == t.Plan && len(was.Disks) == len(t.Disks)
 	for n := 0; same && !timesSuffice && n < len(was.Disks); n++ {
 		t.cmd.PrintErrf("Comparing %s with what was sent\n", cli.Printable(t.Machine.Disks[n].Name))
+		cli.SetActivity("Reading %s again", t.Machine.Disks[n].Name)
 		scan := diskScan{host: t.host, disk: t.Machine.Disks[n], chain: t.chains[n], progress: new(diskProgress)}
 		if err := scan.run(ctx, was.Disks[n].Offset); err != nil {
 			return err
@@ -155,6 +158,8 @@ func (t *transfer) start(ctx context.Context, request *jobs.Machine) error {
 		t.job = *out.Job.JobId
 		t.cmd.PrintErrf("Started %s\n", t.job) // package importrun reads this line, and the line of resume
 	}
+
+	defer cli.BeginActivity("Waiting for the cloud to prepare the snapshots")()
 	return backoff.Between(10*time.Millisecond, time.Second).Poll(ctx, func() (_ bool, err error) {
 		t.snapshots, err = client.Do(ctx, t.api.Client, &jobs.GetImportRequest{JobId: &t.job})
 		return len(t.snapshots.SnapshotIds) == len(t.Disks), err
@@ -190,6 +195,7 @@ func (t *transfer) uploadWhileUnchanged(ctx context.Context, stamp string) error
 
 func (t *transfer) upload(ctx context.Context) error {
 	for n, disk := range t.Machine.Disks {
+		cli.SetActivity("Copying the disk %s", disk.Name)
 		if err := t.uploadDisk(ctx, n); err != nil {
 			return fmt.Errorf("copy the disk %s: %w", disk.Name, err)
 		}
@@ -247,6 +253,8 @@ func (t *transfer) complete(ctx context.Context) error {
 		if !slices.Contains(t.snapshots.OpenSnapshotIds, id) {
 			continue
 		}
+
+		cli.SetActivity("Completing the copy of the disk %s", t.Machine.Disks[n].Name)
 		if err := t.direct[n].finish(ctx, t.Machine.Disks[n], t.Disks[n].Blocks); err != nil {
 			return err
 		}

@@ -50,7 +50,8 @@ func changesEncryption(c *cobra.Command, in adminapi.EncryptionChange) *cobra.Co
 		e, err := cli.Put[adminapi.Encryption](cmd, adminapi.PathEncryption, in)
 		end := time.Now().Add(*wait)
 		if err == nil && !e.Settled && *wait > 0 {
-			err = cli.Watch(cmd, adminapi.PathEncryption, func(now adminapi.Encryption) (bool, error) {
+			what := "Waiting for the hosts to change their tunnels"
+			err = cli.Watch(cmd, what, adminapi.PathEncryption, func(now adminapi.Encryption) (bool, error) {
 				e = now
 				return e.Settled || time.Now().After(end), nil
 			})

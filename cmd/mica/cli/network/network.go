@@ -107,6 +107,8 @@ func awaitLANReports(cmd *cobra.Command, l adminapi.LANView) adminapi.LANView {
 
 // rereadLAN reads a LAN again after a pause.
 func rereadLAN(cmd *cobra.Command, l *adminapi.LANView, pause time.Duration) error {
+	defer cli.BeginActivity("Waiting for the hosts to check the LAN " + l.Name)()
+
 	if !backoff.Sleep(cmd.Context(), pause) {
 		return cmd.Context().Err()
 	}

@@ -68,6 +68,8 @@ func (o *loginOptions) run(cmd *cobra.Command, args []string) error {
 	if err != nil {
 		return err
 	}
+
+	cli.SetActivity("Waiting for %s to respond", p.Endpoint)
 	web, ca, err := o.trust(cmd, p)
 	if err != nil {
 		return err
@@ -166,6 +168,8 @@ func awaitCode(cmd *cobra.Command, link string) (string, error) {
 	cmd.PrintErrf("Approve the sign-in in your browser. If it does not open, go to:\n\n    %s\n\n"+
 		"If the browser is on another machine, press Ctrl-C and add --no-browser.\n", link)
 	openBrowser(link)
+
+	defer cli.BeginActivity("Waiting for your approval in the browser")()
 	select {
 	case code := <-codes:
 		return code, nil

@@ -109,6 +109,7 @@ func follow(cmd *cobra.Command, id string) (run selftest.Run, err error) {
 	reached := false
 	shown := map[int]bool{}
 
+	defer cli.BeginActivity("Waiting for the self-test's checks")()
 	err = backoff.Between(100*time.Millisecond, time.Second).Poll(cmd.Context(), func() (bool, error) {
 		now, err := cli.Get[selftest.Run](cmd, cli.Path(adminapi.PathSelfTests, id))
 		if err != nil && !reached {

@@ -151,6 +151,8 @@ func (s *setup) apply(values map[string]any) error {
 	if err != nil {
 		return err
 	}
+
+	defer cli.BeginActivity("Checking the settings")()
 	cfg, err := file.Load(daemon.Validate)
 	if err != nil {
 		return err

@@ -70,6 +70,7 @@ func (s *setup) checkMachine(command, token string) error {
 		return nil
 	}
 
+	defer cli.BeginActivity("Asking the cluster whether this machine can rejoin")()
 	rejoining := *s.cfg
 	rejoining.Token = token // its file is not written yet
 	if err := daemon.CheckRejoin(s.cmd.Context(), &rejoining); err != nil {
@@ -155,6 +156,7 @@ func (s *setup) finish(command string, mayAsk bool) error {
 		return nil
 	}
 	for _, step := range steps {
+		cli.SetActivity("Waiting for systemctl %s", step)
 		if out, err := exec.CommandContext(s.cmd.Context(), "systemctl",
 			strings.Fields(step)...).CombinedOutput(); err != nil {
 			return fmt.Errorf("the settings are saved, but `systemctl %s` failed: %w\n%sSee `journalctl -u mica`. "+
@@ -200,6 +202,8 @@ func StartFirstCloud(cmd *cobra.Command, noCloud error) (*cli.API, error) {
 	}
 	cmd.PrintErrf("This machine has no cloud yet. Enabling and starting %s with the settings in %s...\n",
 		serviceUnit, packageConfig)
+
+	defer cli.BeginActivity("Waiting for " + serviceUnit + " to start")()
 	if out, err := exec.CommandContext(cmd.Context(), "systemctl", "enable", "--now",
 		serviceUnit).CombinedOutput(); err != nil {
 		return nil, fmt.Errorf("cannot start %s: %w: %s\nSee `journalctl -u mica` and `mica doctor`",

@@ -145,6 +145,7 @@ func downCommand() *cobra.Command {
 			"them and fails. The data directory decides which cloud is meant.\n\n" +
 			"The command fails while `mica up` or `mica agent` is running with the same --name-prefix.",
 	}, func(cmd *cobra.Command, cfg *settings.Config, _ []string) error {
+		cli.SetActivity("Powering off the instances and removing their networks")
 		return daemon.Down(cmd.Context(), cfg, otherClouds, func(instance string) { cmd.PrintErrf("Powered off %s.\n", instance) })
 	})
 	c.Flags().BoolVar(&otherClouds, "other-clouds", false,

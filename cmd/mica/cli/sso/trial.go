@@ -53,7 +53,8 @@ func signInOnce(cmd *cobra.Command) (result operator.SSOTestResult, err error) {
 	cmd.PrintErrf("Open this link in a browser, and sign in:\n\n  %s\n\n", cli.Printable(test.URL))
 	cmd.PrintErrf("The provider must know the redirect URI %s. For another address, use --console.\n", test.Redirect)
 
-	err = cli.Watch(cmd, cli.Path(operator.PathSSOTests, test.ID), func(now operator.SSOTestResult) (bool, error) {
+	what := "Waiting for the sign-in in your browser"
+	err = cli.Watch(cmd, what, cli.Path(operator.PathSSOTests, test.ID), func(now operator.SSOTestResult) (bool, error) {
 		result = now
 		return now.Done, nil
 	})

@@ -46,6 +46,7 @@ func collect(cmd *cobra.Command, b *bundle, cfg *settings.Config) {
 		b.addJSON("doctor.json", doctor.Checks(cmd, cfg))
 	}
 
+	cli.SetActivity("Reading the logs")
 	events, err := kernellog.ReadContext(ctx, since)
 	if err != nil {
 		b.missing("a part of the kernel's log", err)
@@ -54,7 +55,10 @@ func collect(cmd *cobra.Command, b *bundle, cfg *settings.Config) {
 
 	addLogs(ctx, b, cli.String(cmd, "log"), since)
 	addGuestLogs(b, root, cfg.NamePrefix, os.DirFS(filepath.Join(cfg.DataDir, "instances")))
+
+	cli.SetActivity("Reading the cluster's status")
 	addCluster(cmd, b, cfg)
+	cli.SetActivity("Writing the bundle")
 }
 
 func addCluster(cmd *cobra.Command, b *bundle, cfg *settings.Config) {

@@ -102,9 +102,8 @@ func createSnapshot(cmd *cobra.Command, api *cli.API, v *gen.Volume, args []stri
 		return err
 	}
 
-	cli.SetActivity("Taking the snapshot %s", *begun.SnapshotId)
 	var s listedSnapshot
-	err = cli.Poll(cmd, func() (_ bool, err error) {
+	err = cli.Poll(cmd, "Taking the snapshot "+*begun.SnapshotId, func() (_ bool, err error) {
 		s, err = findSnapshot(ctx, api, *begun.SnapshotId)
 		return s.State != "pending" || cli.Bool(cmd, "no-wait"), err
 	})

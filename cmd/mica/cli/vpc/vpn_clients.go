@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/micacloud/mica/cmd/mica/cli"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ssm"
 	"github.com/micacloud/mica/controlplane/client"
@@ -134,6 +135,7 @@ func (v *vpn) awaitDisconnection(ctx context.Context, name string) error {
 	ctx, cancel := context.WithTimeout(ctx, recipe.VPNStartLimit)
 	defer cancel()
 
+	defer cli.BeginActivity("Waiting for the VPN server to disconnect " + name)()
 	err := backoff.Quick.Poll(ctx, func() (bool, error) {
 		revoked := []vpnClient{{Name: name}}
 		err := v.addConnections(ctx, revoked)

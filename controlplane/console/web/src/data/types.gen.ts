@@ -2006,6 +2006,7 @@ export interface Downloads {
   readonly "architecture": string;
   readonly "bytes": number;
   readonly "has_ca": boolean;
+  readonly "has_licenses": boolean;
 }
 
 export interface SignInLinks {

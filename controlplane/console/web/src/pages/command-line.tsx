@@ -29,8 +29,10 @@ export function CommandLine(): VNode {
           <p>{w.program(offer.architecture, bytes(offer.bytes))}</p>
           <div class="row wrap">
             <a class="btn main" href="/console/downloads/mica" download="mica"><Icon of={Download} />{w.download}</a>
+            {offer.has_licenses && <a href="/console/downloads/licenses.txt" download>{w.licenses}</a>}
             <a href="/manual/how-to/client#install-the-client">{w.otherSystems}</a>
           </div>
+          {!offer.has_licenses && <p>{w.noLicenses}</p>}
           <Command text={sh`sudo install mica /usr/local/bin/`} />
         </Panel>
         <Panel title={w.signIn}>

@@ -5,6 +5,8 @@ export const helpWords = {
   install: "1. Install mica",
   program: (architecture: string, size: string) => `This server's own program is also the client. It runs on Linux with ${architecture} (${size}).`,
   download: "Download mica",
+  licenses: "Licences and notices",
+  noLicenses: "This server was installed without the program's licences and notices. Ask the operator for them before you pass the program on.",
   otherSystems: "Other systems",
   signIn: "2. Sign in",
   signInText: "The command opens this console for your approval. It writes the profile “mica”, which lasts up to twelve hours.",
