@@ -175,6 +175,9 @@ func checkPoolChange(v store.View, host string, c *agentpb.ChangePool) (*model.H
 		return nil, apierr.New("IncorrectState", "host %s is down", h.Name)
 	case !slices.Contains(h.Features, model.FeaturePools):
 		return nil, apierr.New("UnsupportedOperation", "host %s cannot have pools, because it is simulated or runs an older release", h.Name)
+	case c.Kind == agentpb.ChangePool_ADD && h.Storage != "":
+		return nil, apierr.New("IncorrectState", "host %s cannot have pools, because it uses Ceph or shared storage, "+
+			"and other hosts could not reach a pool's volumes", h.Name)
 	case c.Kind == agentpb.ChangePool_REMOVE:
 		return h, lifecycle.CheckPoolUnused(v, h, c.Name)
 	}

@@ -16,7 +16,7 @@ import (
 // The permission is in the session's row and not in its credentials, so credentials that are derived from them lack it.
 func (c *Console) hasMachineAccess(s *session) bool {
 	v := c.cfg.DB.Stale()
-	if s.command || !c.isOperator(s) || !v.Knows(schema.LinkSessions) {
+	if s.command || !c.isOperator(s) || c.machineAccessWaits() {
 		return false
 	}
 
@@ -27,6 +27,11 @@ func (c *Console) hasMachineAccess(s *session) bool {
 	}
 
 	return row.FromLink || store.CloudSetting(v, model.OptionMachineAccess) == model.MachineAccessAny
+}
+
+// machineAccessWaits reports whether the active schema is too old to record how a session has begun.
+func (c *Console) machineAccessWaits() bool {
+	return !c.cfg.DB.Stale().Knows(schema.LinkSessions)
 }
 
 // refuseMachines answers a request that lacks machine access. It records the attempt, which can reveal a leaked key.

@@ -125,6 +125,8 @@ type Welcome struct {
 	Operator bool      `json:"operator"`
 	// MachineAccess says that the session may install packages, and use the machines' disks and files.
 	MachineAccess bool `json:"machine_access,omitempty"`
+	// MachineAccessWaits says that no session can have machine access until the upgrade is finished.
+	MachineAccessWaits bool `json:"machine_access_waits,omitempty"`
 	// AccountName is what the sign-in form takes in place of the account's ID.
 	AccountName string `json:"account_name,omitempty"`
 	// Person is the user's identity at the organization's identity provider.
@@ -136,8 +138,8 @@ type Welcome struct {
 
 func (c *Console) welcome(w http.ResponseWriter, s *session) {
 	answer(w, Welcome{
-		MachineAccess: c.hasMachineAccess(s),
-		Account:       s.Account, User: s.User, Ends: s.Ends, Regions: c.cfg.Regions, Operator: c.isOperator(s),
+		MachineAccess: c.hasMachineAccess(s), MachineAccessWaits: c.isOperator(s) && c.machineAccessWaits(),
+		Account: s.Account, User: s.User, Ends: s.Ends, Regions: c.cfg.Regions, Operator: c.isOperator(s),
 		AccountName: ptr.Val(store.Accounts.Get(c.cfg.DB.Stale(), s.Account)).Name, Person: s.Person, Teaches: c.classesOf(s),
 	})
 }

@@ -55,21 +55,37 @@ func (t *tail) String() string {
 	return string(bytes.ToValidUTF8(t.kept, nil))
 }
 
-// importCommand returns the arguments of `mica import` for a request.
-func (s *Service) importCommand(in Request, flags ...string) ([]string, error) {
+// command is a call of mica.
+type command struct {
+	args     []string // they begin with the subcommand
+	password string   // for --password-file
+}
+
+// importCommand returns the call of `mica import` for a request.
+func (s *Service) importCommand(in Request, flags ...string) (command, error) {
 	args, err := in.arguments()
 	if err != nil {
-		return nil, err
+		return command{}, err
 	}
 	ssh, err := s.sshFlags(in.Source)
 	if err != nil {
-		return nil, err
+		return command{}, err
 	}
-	return slices.Concat([]string{"import"}, flags, ssh, args), nil
+	return command{args: slices.Concat([]string{"import"}, flags, ssh, args), password: in.Password}, nil
 }
 
 // execute runs mica until it exits or ctx ends. The child has no terminal and no input, and dies with the server.
-func (s *Service) execute(ctx context.Context, args []string, stdout, stderr io.Writer) error {
+func (s *Service) execute(ctx context.Context, call command, stdout, stderr io.Writer) error {
+	args := call.args
+	if call.password != "" {
+		file, release, err := s.passwordFile(call.password)
+		if err != nil {
+			return err
+		}
+		defer release()
+		args = slices.Concat(args[:1], []string{"--password-file=" + file}, args[1:])
+	}
+
 	c := s.Command(args)
 	c.Stdout, c.Stderr, c.WaitDelay = stdout, stderr, time.Second
 	worker, err := child.StartWorker(c, c.Wait)
@@ -93,7 +109,7 @@ func (s *Service) execute(ctx context.Context, args []string, stdout, stderr io.
 }
 
 // ask runs a short command, and returns its standard output. An error has the command's own message.
-func (s *Service) ask(ctx context.Context, args []string) (string, error) {
+func (s *Service) ask(ctx context.Context, call command) (string, error) {
 	ctx, cancel := context.WithTimeout(ctx, questionLimit)
 	defer cancel()
 	select {
@@ -104,7 +120,7 @@ func (s *Service) ask(ctx context.Context, args []string) (string, error) {
 	}
 
 	stdout, stderr := &tail{limit: keptAnswer}, &tail{limit: keptOutput}
-	if err := s.execute(ctx, args, stdout, stderr); err != nil {
+	if err := s.execute(ctx, call, stdout, stderr); err != nil {
 		return stdout.String(), apierr.WithStatus(http.StatusConflict, "ImportFailed", "%s", reason(stderr.String(), err))
 	}
 	return stdout.String(), nil
@@ -130,11 +146,11 @@ type Machine struct {
 
 // Machines lists a source's machines.
 func (s *Service) Machines(ctx context.Context, source Source) ([]Machine, error) {
-	args, err := s.importCommand(Request{Source: source}, "--list", "--json")
+	call, err := s.importCommand(Request{Source: source}, "--list", "--json")
 	if err != nil {
 		return nil, err
 	}
-	text, err := s.ask(ctx, args)
+	text, err := s.ask(ctx, call)
 	if err != nil {
 		return nil, err
 	}
@@ -155,12 +171,12 @@ type Plan struct {
 
 // Plan runs `mica import --dry-run`.
 func (s *Service) Plan(ctx context.Context, in Request) (Plan, error) {
-	args, err := s.importCommand(in, "--dry-run")
+	call, err := s.importCommand(in, "--dry-run")
 	if err != nil {
 		return Plan{}, err
 	}
 
-	text, err := s.ask(ctx, args)
+	text, err := s.ask(ctx, call)
 	if err != nil {
 		return Plan{Text: text, Obstacle: apierr.From(err).Message}, nil
 	}

@@ -2,6 +2,7 @@ package importrun
 
 import (
 	"context"
+	"fmt"
 	"log/slog"
 	"os"
 	"os/exec"
@@ -35,6 +36,15 @@ func TestNoValueBecomesAnOption(t *testing.T) {
 		{Source: local, Name: "a\nb"},
 		{Source: local, Networks: map[string]string{"a": "b,c=d"}},
 		{Source: local, SkipDisks: []string{"a,b"}},
+		{Source: Source{Address: localLibvirt, Password: "secret"}},
+		{Source: Source{Address: "esx://root@localhost"}},
+		{Source: Source{Address: "esx://root@localhost", Password: "two\nlines"}},
+	}
+	for _, address := range []string{
+		"esx://localhost", "esx://root:secret@localhost", "esx://root@localhost?transport=http", "esx://root@localhost?no_verify=1&authfile=other",
+		"vpx://root@localhost/Datacenter", "ssh://root@localhost/web.vmx",
+	} {
+		refused = append(refused, Request{Source: Source{Address: address, Password: "secret"}})
 	}
 	for _, address := range []string{
 		"", "--all", "relative.ova", "/a://b", "vpx://localhost", "proxmox://", "proxmox://-oBatchMode", "proxmox://-l@localhost",
@@ -52,13 +62,15 @@ func TestNoValueBecomesAnOption(t *testing.T) {
 // standIn behaves like mica: a first import starts a job and never ends, and a second one continues it.
 const standIn = `cd "$0"
 if [ "$1" = job ]; then echo "$*" > canceled; exit; fi
+case $2 in --password-file=*) cat "${2#*=}" > password; echo "$*" > arguments; esac
 if [ -e started ]; then echo "Continuing job-0a at 50%" >&2; exit; fi
 touch started; yes | head -c 100000; echo "Started job-0a" >&2; exec sleep 1000`
 
 func newService(ctx context.Context, dir string) *Service {
 	return New(ctx, Config{
-		Dir: dir,
-		Log: slog.New(slog.DiscardHandler),
+		Dir:    dir,
+		RunDir: dir,
+		Log:    slog.New(slog.DiscardHandler),
 		Command: func(args []string) *exec.Cmd {
 			return exec.Command("sh", append([]string{"-c", standIn, dir}, args...)...)
 		},
@@ -95,7 +107,7 @@ func TestARunSurvivesARestart(t *testing.T) {
 		t.Fatalf("after a restart, the run is %s with the job %q", got.State, got.Job)
 	}
 
-	require.NoError(t, second.Resume(id))
+	require.NoError(t, second.Resume(id, ""))
 	<-second.runs[id].ended
 	if got := second.Runs()[0]; got.State != Succeeded || !strings.Contains(got.Output, "Continuing") {
 		t.Errorf("the resumed run is %+v", got)
@@ -127,5 +139,41 @@ func TestARemoteSourceNeedsAConfirmedKey(t *testing.T) {
 func TestAMachineIsImportedOnlyOnce(t *testing.T) {
 	if all, err := (Request{Machines: []string{"web", "db", "web"}}).split(); err == nil {
 		t.Errorf("the runs are %+v", all)
+	}
+}
+
+func TestOnlyTheCommandGetsThePassword(t *testing.T) {
+	dir := t.TempDir()
+	ctx, stop := context.WithCancel(t.Context())
+	first := newService(ctx, dir)
+	read := func(path string) string {
+		text, _ := os.ReadFile(path)
+		return string(text)
+	}
+
+	source := Source{Address: "vpx://admin%40vsphere.local@localhost/Data%20center/esxi1?no_verify=1", Password: "first secret"}
+	ids, err := first.Start(Request{Source: source, Machines: []string{"web"}})
+	require.NoError(t, err)
+	testkit.Wait(t, time.Minute, "the job's ID", func() bool { return first.Runs()[0].Job != "" })
+	if got := read(dir + "/password"); got != source.Password {
+		t.Errorf("the command has read %q", got)
+	}
+
+	named, _ := filepath.Glob(dir + "/import-*")
+	shown := fmt.Sprint(first.Runs(), read(first.file(ids[0])), read(dir+"/arguments"))
+	if strings.Contains(shown, "secret") || len(named) > 0 {
+		t.Errorf("the password is in %q, or in: %.2000s", named, shown)
+	}
+
+	stop()
+	<-first.runs[ids[0]].ended
+	second := newService(t.Context(), dir)
+	if err := second.Resume(ids[0], ""); err == nil {
+		t.Fatal("the run is resumed without a password")
+	}
+	require.NoError(t, second.Resume(ids[0], "second secret"))
+	<-second.runs[ids[0]].ended
+	if got := read(dir + "/password"); got != "second secret" {
+		t.Errorf("the resumed command has read %q", got)
 	}
 }

@@ -15,10 +15,13 @@ import (
 
 // Source names the place that has the machines.
 type Source struct {
-	// Address is proxmox://HOST, qemu+ssh://USER@HOST/system, qemu:///system, or the absolute path of a file on this server.
+	// Address is proxmox://HOST, qemu+ssh://USER@HOST/system, qemu:///system, vpx://USER@HOST/PATH, esx://USER@HOST, or the
+	// absolute path of a file on this server.
 	Address string `json:"address"`
 	// HostKey is the SSH host key that the user has confirmed, in the format of authorized_keys.
 	HostKey string `json:"host_key,omitempty"`
+	// Password is for vCenter and ESXi. It is never saved or returned.
+	Password string `json:"password,omitempty"`
 	// V2V converts an OVA with virt-v2v.
 	V2V    bool   `json:"v2v,omitempty"`
 	Region string `json:"region,omitempty"`
@@ -46,15 +49,16 @@ func invalid(format string, args ...any) error {
 	return apierr.New("InvalidParameterValue", format, args...)
 }
 
-// remote checks the address. It returns nil for a source on this server.
+// remote checks the address, and returns it if the server reaches the source over SSH.
 func (s Source) remote() (*url.URL, error) {
 	if s.Address == localLibvirt || (path.IsAbs(s.Address) && !strings.Contains(s.Address, "://")) {
 		return nil, nil
 	}
 
 	u, err := url.Parse(s.Address)
-	if err != nil || !slices.Contains([]string{"proxmox", "qemu+ssh"}, u.Scheme) {
-		return nil, invalid("the source must be proxmox://HOST, qemu+ssh://USER@HOST/system, %s, or the absolute path of a file", localLibvirt)
+	if err != nil || !slices.Contains([]string{"proxmox", "qemu+ssh", "vpx", "esx"}, u.Scheme) {
+		return nil, invalid("the source must be proxmox://HOST, qemu+ssh://USER@HOST/system, %s, vpx://USER@HOST/PATH, esx://USER@HOST, "+
+			"or the absolute path of a file", localLibvirt)
 	}
 
 	ip, err := netip.ParseAddr(u.Hostname())
@@ -62,9 +66,11 @@ func (s Source) remote() (*url.URL, error) {
 	_, hasPassword := u.User.Password()
 	switch {
 	case hasPassword:
-		return nil, invalid("remove the password from the address; the server logs in with its own SSH key")
+		return nil, invalid("remove the password from the address; SSH uses the server's own key, and VMware's password has its own field")
 	case !isIP && !plainName.MatchString(u.Hostname()):
 		return nil, invalid("%q is not a host name or an IP address", apierr.Clip(u.Hostname()))
+	case isVMware(u):
+		return nil, checkVMware(u)
 	case u.User != nil && !plainName.MatchString(u.User.Username()):
 		return nil, invalid("%q is not a user name", apierr.Clip(u.User.Username()))
 	case u.RawQuery != "" || u.Fragment != "" || !slices.Contains([]string{"", "/system", "/session"}, u.Path):
@@ -77,6 +83,9 @@ func (s Source) remote() (*url.URL, error) {
 // can be read as another flag.
 func (r Request) arguments() ([]string, error) {
 	if _, err := r.remote(); err != nil {
+		return nil, err
+	}
+	if err := r.checkPassword(); err != nil {
 		return nil, err
 	}
 

@@ -28,6 +28,8 @@ import (
 type Config struct {
 	// Dir has the server's SSH key, and a file for each run.
 	Dir string
+	// RunDir is in memory. It has the passwords of the commands that run.
+	RunDir string
 	// Command returns the command mica with some arguments, as the operator of this server.
 	Command func(args []string) *exec.Cmd
 	// JobState returns "" for a job that does not exist.
@@ -233,8 +235,8 @@ func (s *Service) find(id string) (*run, error) {
 	return r, nil
 }
 
-// Resume runs the same command again, which continues from the job's checkpoint.
-func (s *Service) Resume(id string) error {
+// Resume runs the same command again, which continues from the job's checkpoint. vCenter and ESXi need their password again.
+func (s *Service) Resume(id, password string) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 
@@ -248,15 +250,20 @@ func (s *Service) Resume(id string) error {
 	if err := s.checkNotActive(r.Request); err != nil {
 		return err
 	}
-	return s.launch(&run{Run: Run{ID: r.ID, Request: r.Request, Created: r.Created, Job: r.Job}})
+
+	request := r.Request
+	request.Password = password
+	return s.launch(&run{Run: Run{ID: r.ID, Request: request, Created: r.Created, Job: r.Job}})
 }
 
 // launch records a run, and starts its supervisor. The caller holds the mutex.
 func (s *Service) launch(r *run) error {
-	args, err := s.importCommand(r.Request)
+	call, err := s.importCommand(r.Request)
 	if err != nil {
 		return err
 	}
+
+	r.Request.Password = "" // the record is saved and listed
 	r.State, r.output, r.ended = Waiting, &tail{limit: keptOutput}, make(chan struct{})
 	if err := s.save(r); err != nil {
 		return err
@@ -267,12 +274,12 @@ func (s *Service) launch(r *run) error {
 	go func() {
 		defer close(r.ended)
 		defer stop()
-		s.supervise(ctx, r, args)
+		s.supervise(ctx, r, call)
 	}()
 	return nil
 }
 
-func (s *Service) supervise(ctx context.Context, r *run, args []string) {
+func (s *Service) supervise(ctx context.Context, r *run, call command) {
 	select {
 	case s.copies <- struct{}{}:
 		defer func() { <-s.copies }()
@@ -286,7 +293,7 @@ func (s *Service) supervise(ctx context.Context, r *run, args []string) {
 		s.update(r, func() { r.Job = id })
 	}}
 	stderr := &tail{limit: keptOutput}
-	err := s.execute(ctx, args, r.output, io.MultiWriter(r.output, stderr, jobs))
+	err := s.execute(ctx, call, r.output, io.MultiWriter(r.output, stderr, jobs))
 
 	s.update(r, func() {
 		switch {
@@ -338,7 +345,8 @@ func (s *Service) Delete(ctx context.Context, id string) error {
 		<-r.ended
 	}
 	if s.JobState(r.Job) == model.JobRunning && !s.jobIsTakenOver(r) {
-		if _, err := s.ask(ctx, []string{"job", "cancel", "--region=" + r.Request.Region, "--", r.Job}); err != nil {
+		cancel := command{args: []string{"job", "cancel", "--region=" + r.Request.Region, "--", r.Job}}
+		if _, err := s.ask(ctx, cancel); err != nil {
 			// The job may have ended meanwhile.
 			if s.JobState(r.Job) == model.JobRunning {
 				return err

@@ -37,7 +37,7 @@ func (s *Service) Keys(ctx context.Context, source Source) (Keys, error) {
 		return Keys{}, err
 	}
 	if u == nil {
-		return Keys{}, invalid("a source on this server needs no SSH keys")
+		return Keys{}, invalid("this source needs no SSH keys")
 	}
 
 	own, err := s.publicKey()

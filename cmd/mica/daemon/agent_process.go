@@ -62,7 +62,9 @@ type serverConn struct {
 	removed func(error) string
 	fetch   func(ctx context.Context, digest string) (io.ReadCloser, error)
 	upload  func(ctx context.Context, id string) (io.ReadCloser, error) // nil: the servers send uploads as they send images
-	metrics prometheus.Registerer
+	// fetchPackage is nil if the servers send packages as they send images.
+	fetchPackage func(ctx context.Context, digest string) (io.ReadCloser, error)
+	metrics      prometheus.Registerer
 	// signer makes this process's hosts cluster members, which they need when another server leads. It is nil without a
 	// cluster.
 	signer *hostSigner
@@ -95,7 +97,7 @@ func startAgents(ctx context.Context, cfg *settings.Config, log *slog.Logger, s 
 	if err := defaultUnderlay(cfg); err != nil {
 		return nil, err
 	}
-	h, err := startHosts(ctx, cfg, log, serverConn{keys: s.keys, metrics: s.metrics, signer: s.hostSigner(), fetch: s.fetcher(), upload: s.openUpload, dial: func(string) (*grpc.ClientConn, error) {
+	h, err := startHosts(ctx, cfg, log, serverConn{keys: s.keys, metrics: s.metrics, signer: s.hostSigner(), fetch: s.fetcher(), upload: s.openUpload, fetchPackage: s.fetchPackage, dial: func(string) (*grpc.ClientConn, error) {
 		return grpc.NewClient("unix:"+cfg.AgentSocket(), grpc.WithTransportCredentials(insecure.NewCredentials()),
 			grpc.WithStaticStreamWindowSize(agentpb.StreamWindow), grpc.WithStaticConnWindowSize(agentpb.ConnectionWindow),
 			grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(64<<20), grpc.MaxCallSendMsgSize(64<<20)))
@@ -127,6 +129,9 @@ func startHosts(ctx context.Context, cfg *settings.Config, log *slog.Logger, l s
 			setMigrationPeers(&cfg.Agent, &c, l.member, l.accept)
 		}
 		c.Upkeep = newUpkeep(cfg, c.DataDir, l.fetch)
+		if l.fetchPackage != nil {
+			c.Upkeep.Fetch = l.fetchPackage
+		}
 		a, err := agent.New(c)
 		if err != nil {
 			h.bg.stop()

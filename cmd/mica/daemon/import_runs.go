@@ -17,8 +17,9 @@ func (s *serverProcess) newImports(ctx context.Context) *importrun.Service {
 	here := []string{"--run-dir=" + s.cfg.RunDir, "--data-dir=" + s.cfg.DataDir}
 
 	return importrun.New(ctx, importrun.Config{
-		Dir: filepath.Join(s.cfg.DataDir, "imports"),
-		Log: s.log,
+		Dir:    filepath.Join(s.cfg.DataDir, "imports"),
+		RunDir: s.cfg.RunDir,
+		Log:    s.log,
 		Command: func(args []string) *exec.Cmd {
 			c := child.Self("mica", here)
 			c.Args = append(c.Args, args...)

@@ -49,6 +49,17 @@ func (s *serverProcess) newMaintenance(otherKinds ...*job.Kind) *maintenance.Ser
 	})
 }
 
+// fetchPackage opens a package for a host of `mica up`. A simulated host does not share its server's directory.
+func (s *serverProcess) fetchPackage(ctx context.Context, digest string) (io.ReadCloser, error) {
+	if f, err := s.upkeep.OpenPackage(digest); err == nil {
+		return f, nil
+	}
+	if s.cluster == nil {
+		return nil, errors.New("it was not uploaded")
+	}
+	return s.fetcher()(ctx, digest)
+}
+
 func (s *serverProcess) maintainedServers() (all []maintenance.Server) {
 	if s.cluster == nil {
 		return []maintenance.Server{{ID: s.id, Leader: true, Voter: true, Healthy: true}}

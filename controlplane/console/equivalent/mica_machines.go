@@ -46,7 +46,20 @@ func startSelfTest(in input) *command {
 func importMachines(in input) *command {
 	args := append([]string{in.text("address")}, in.list("machines")...)
 	return mica("import", args...).
+		flag("password-file", passwordFile(in)).
 		from(in, "region", "name", "type", "volume-type", "new-macs", "v2v").
 		flag("network", in.list("networks")...).
 		flag("skip-disk", in.list("skip_disks")...)
+}
+
+func listMachines(in input) *command {
+	return mica("import", in.text("address")).flag("password-file", passwordFile(in)).set("list", true)
+}
+
+// passwordFile names a file in place of the request's password. It returns "" if the request has none.
+func passwordFile(in input) string {
+	if in.text("password") == "" {
+		return ""
+	}
+	return "password.txt"
 }

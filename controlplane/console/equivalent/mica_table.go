@@ -198,7 +198,7 @@ var operatorRoutes = map[string]recipe{
 
 	"POST imports/keys":     preparation,
 	"POST imports/plan":     preparation,
-	"POST imports/machines": one(func(in input) *command { return mica("import", in.text("address")).set("list", true) }),
+	"POST imports/machines": one(listMachines),
 	"POST imports":          one(importMachines),
 	"POST imports/*/resume": one(func(input) *command { return missing }),
 	"DELETE imports/*":      one(func(input) *command { return missing }),

@@ -135,6 +135,13 @@ func (b *Browser) SignIn() {
 	b.Do(chromedp.WaitVisible("#page"))
 }
 
+// FollowLink signs in with the link that `mica console-login` has printed. Such a session has machine access.
+func (b *Browser) FollowLink(link string) {
+	b.m.t.Helper()
+	_, code, _ := strings.Cut(strings.TrimSpace(link), "/#code=")
+	b.Do(chromedp.Navigate("about:blank"), chromedp.Navigate(b.At("/#code="+code)), chromedp.WaitVisible("#page"))
+}
+
 // SignOut ends the session.
 func (b *Browser) SignOut() {
 	b.m.t.Helper()

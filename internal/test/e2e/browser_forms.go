@@ -137,6 +137,20 @@ func (b *Browser) Refused(want string, pairs ...string) {
 	b.Click("Cancel")
 }
 
+// RefusedAndKept is Refused for a dialog that must stay open, and must still have the text of each field in pairs.
+func (b *Browser) RefusedAndKept(want string, pairs ...string) {
+	b.m.t.Helper()
+	if refusal := b.send(pairs); !strings.Contains(refusal, want) {
+		b.m.t.Fatalf("the dialog's error is %q, want %q", refusal, want)
+	}
+
+	for n := 0; n < len(pairs); n += 2 {
+		b.until(fmt.Sprintf("the field %q to keep %q", pairs[n], pairs[n+1]), `(label, text) =>
+			[...document.querySelectorAll("dialog[open] label")].some((l) => l.textContent.trim().startsWith(label) && l.control.value === text)`,
+			pairs[n], pairs[n+1])
+	}
+}
+
 // AxeFile is the accessibility checker, which make check installs.
 const AxeFile = "../../../controlplane/console/web/node_modules/axe-core/axe.min.js"
 

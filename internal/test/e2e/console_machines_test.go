@@ -20,8 +20,7 @@ import (
 // signInByLink begins a session that has machine access.
 func (b *Browser) signInByLink() {
 	b.m.t.Helper()
-	_, code, _ := strings.Cut(strings.TrimSpace(b.m.CLI("console-login")), "/#code=")
-	b.Do(chromedp.Navigate("about:blank"), chromedp.Navigate(b.At("/#code="+code)), chromedp.WaitVisible("#page"))
+	b.FollowLink(b.m.CLI("console-login"))
 }
 
 // linkOwner returns the operator's browser, with machine access.

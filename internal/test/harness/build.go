@@ -18,8 +18,15 @@ const BinaryVariable = "MICA_TEST_BINARY"
 var CompilerEnv = []string{"GOGC=off", "GOMEMLIMIT=1500MiB"}
 
 // Build writes mica to a path. It is static, as it is released. Leaving out DWARF halves the time to link.
-func Build(ctx context.Context, path string) error {
-	cmd := exec.CommandContext(ctx, "go", "build", "-ldflags=-w", "-o", path, "github.com/micacloud/mica/cmd/mica")
+func Build(ctx context.Context, path string) error { return build(ctx, path, "-w") }
+
+// BuildVersion is Build for a mica that reports a version.
+func BuildVersion(ctx context.Context, path, version string) error {
+	return build(ctx, path, "-s -w -X main.version="+version)
+}
+
+func build(ctx context.Context, path, linkerFlags string) error {
+	cmd := exec.CommandContext(ctx, "go", "build", "-ldflags="+linkerFlags, "-o", path, "github.com/micacloud/mica/cmd/mica")
 	cmd.Env = append(os.Environ(), "CGO_ENABLED=0")
 	if out, err := cmd.CombinedOutput(); err != nil {
 		return fmt.Errorf("building mica: %w\n%s", err, out)

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 
+	"golang.org/x/term"
+
 	"github.com/micacloud/mica/cmd/mica/cli"
 	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -78,16 +80,51 @@ func (s *v2vSource) vmx(name string) (*sourceHost, string) {
 }
 
 func (s *v2vSource) list(ctx context.Context) ([]string, error) {
-	// virsh asks for the password on the terminal.
-	defer cli.LendTerminal("Listing the machines of " + s.uri)()
+	defer cli.BeginActivity("Listing the machines of " + s.uri)()
 
-	c := exec.CommandContext(ctx, "virsh", "--readonly", "--connect", s.uri, "list", "--all", "--name")
-	c.Stdin, c.Stderr = s.cmd.InOrStdin(), cli.Unwrap(s.cmd.ErrOrStderr())
-	out, err := c.Output()
-	if err != nil {
-		return nil, fmt.Errorf("list the machines with virsh: %w", err)
+	script := `exec virsh --readonly --connect "$1" list --all --name`
+	args := []string{s.uri}
+	if s.passwordFile != "" {
+		file, err := s.writeAuthFile()
+		if err != nil {
+			return nil, err
+		}
+		script, args = `export LIBVIRT_AUTH_FILE="$2"; `+script, append(args, file)
 	}
-	return strings.FieldsFunc(string(out), func(r rune) bool { return r == '\n' }), nil
+
+	out, err := s.host.script(ctx, "virsh", script, args...)
+	return strings.FieldsFunc(out, func(r rune) bool { return r == '\n' }), err
+}
+
+// askPassword asks once on the terminal. virsh and virt-v2v would each ask again, in output that the user does not see.
+func (s *v2vSource) askPassword(host string) error {
+	if s.passwordFile != "" || slices.Contains(s.v2vOptions, "-ip") || !cli.OnTerminal() {
+		return nil
+	}
+
+	defer cli.PauseActivity()()
+	s.cmd.PrintErrf("Password for %s: ", host)
+	password, err := term.ReadPassword(int(os.Stdin.Fd()))
+	s.cmd.PrintErrln()
+	if err != nil {
+		return fmt.Errorf("read the password: %w", err)
+	}
+
+	s.passwordFile = filepath.Join(s.host.dir, "password")
+	return os.WriteFile(s.passwordFile, password, 0o600)
+}
+
+// writeAuthFile copies the password into a file of libvirt's format, because virsh has no option for it. It returns the path.
+func (s *v2vSource) writeAuthFile() (string, error) {
+	text, err := os.ReadFile(s.passwordFile)
+	if err != nil {
+		return "", fmt.Errorf("read --password-file: %w", err)
+	}
+	password, _, _ := strings.Cut(string(text), "\n") // as virt-v2v reads it
+
+	file := filepath.Join(s.host.dir, "auth.conf")
+	config := "[credentials-source]\npassword=" + password + "\n[auth-esx-default]\ncredentials=source\n"
+	return file, os.WriteFile(file, []byte(config), 0o600)
 }
 
 // stopped looks for VMware's lock beside a VMX file. For other sources, virt-v2v itself refuses a running machine.
@@ -157,7 +194,7 @@ func (s *v2vSource) convert(ctx context.Context, name, dir string) (*machine.Mac
 	c.Stdin, c.Stdout, c.Stderr = s.cmd.InOrStdin(), terminal, terminal
 	c.Cancel = func() error { return c.Process.Signal(os.Interrupt) } // so that it ends its own helpers
 	if err := c.Run(); err != nil {
-		return nil, fmt.Errorf("virt-v2v could not convert the machine, for the reason above: %w", err)
+		return nil, fmt.Errorf("virt-v2v could not convert the machine, for the reason in its output: %w", err)
 	}
 	text, err := os.ReadFile(filepath.Join(dir, "machine.xml"))
 	if err != nil {

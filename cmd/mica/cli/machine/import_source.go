@@ -44,7 +44,12 @@ func (o *importer) openSource(from string) (_ source, single bool, err error) {
 
 	switch u.Scheme {
 	case "vpx", "esx":
-		return &v2vSource{importer: o, uri: from, input: []string{"-ic", from}}, false, nil
+		// libvirt warns about each field of VMware's that it does not know, which would bury an error's reason.
+		if err := os.Setenv("LIBVIRT_LOG_FILTERS", cmp.Or(os.Getenv("LIBVIRT_LOG_FILTERS"), "4:esx")); err != nil {
+			return nil, false, err
+		}
+		s := &v2vSource{importer: o, uri: from, input: []string{"-ic", from}}
+		return s, false, s.askPassword(u.Hostname())
 	case "ssh":
 		if strings.HasSuffix(u.Path, ".vmx") {
 			esxi := &sourceHost{dir: o.host.dir} // virt-v2v and qemu-nbd run on this machine

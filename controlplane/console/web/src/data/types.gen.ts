@@ -1726,6 +1726,7 @@ export interface CloudSetting {
 export interface ImportSource {
   readonly "address": string;
   readonly "host_key"?: string;
+  readonly "password"?: string;
   readonly "v2v"?: boolean;
   readonly "region"?: string;
 }
@@ -1746,6 +1747,7 @@ export interface ImportRequest {
   readonly "new_macs"?: boolean;
   readonly "address": string;
   readonly "host_key"?: string;
+  readonly "password"?: string;
   readonly "v2v"?: boolean;
   readonly "region"?: string;
 }
@@ -2301,6 +2303,7 @@ export interface Session {
   readonly "regions": ReadonlyArray<string> | null;
   readonly "operator": boolean;
   readonly "machine_access"?: boolean;
+  readonly "machine_access_waits"?: boolean;
   readonly "account_name"?: string;
   readonly "person"?: string;
   readonly "teaches"?: ReadonlyArray<string>;

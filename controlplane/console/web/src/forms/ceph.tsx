@@ -3,7 +3,7 @@ import type { VNode } from "preact";
 import { json, messageOf } from "../data/api.ts";
 import { cloud } from "../data/cloud.ts";
 import type { CephChange, CephPreview } from "../data/types.gen.ts";
-import { Finding, sentence } from "../parts/findings.tsx";
+import { Advice, Finding, sentence } from "../parts/findings.tsx";
 import { openForm, type Form, type FormField, type Values } from "../parts/form.ts";
 import { cephWords as w } from "../words/ceph.ts";
 import { withLabels } from "../words/machines.ts";
@@ -20,7 +20,7 @@ function Review({ p }: { p: CephPreview }): VNode {
       )}
       <p>{p.steps === undefined ? w.noSteps : w.steps}</p>
       {p.steps !== undefined && <ul>{p.steps.map((step) => <li key={step}>{step}</li>)}</ul>}
-      {p.notes?.map((note) => <p key={note} class="why">{sentence(note)}</p>)}
+      {p.notes?.map((note) => <p key={note} class="why"><Advice text={sentence(note)} /></p>)}
     </div>
   );
 }

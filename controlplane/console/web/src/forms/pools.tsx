@@ -46,7 +46,7 @@ export const addPoolForm = (hosts: readonly Host[]): Form => ({
     { kind: "text", name: "path", label: w.path, placeholder: "/mnt/hdd" },
     typesField([]),
   ],
-  preview: (v) => planPool(v.text("host"), v.text("name"), "add", v.list("types")),
+  preview: async (v) => <>{await planPool(v.text("host"), v.text("name"), "add", v.list("types"))}<p class="why">{w.checksLater}</p></>,
   run: async (v, work) => {
     const name = encodeURIComponent(v.text("name"));
     const settings = { path: v.text("path"), types: v.list("types") };

@@ -6,7 +6,7 @@ import { useCloud } from "../data/cloud.ts";
 import { useLoaded, type Loaded } from "../data/hooks.ts";
 import type { CephStatus } from "../data/types.gen.ts";
 import { addClientForm, addDiskForm, removeCephForm, removeDiskForm, removeMemberForm, replaceDiskForm, rotateKeysForm } from "../forms/ceph.tsx";
-import { Finding, sentence } from "../parts/findings.tsx";
+import { Advice, Finding, sentence } from "../parts/findings.tsx";
 import type { Form } from "../parts/form.ts";
 import { Head } from "../parts/head.tsx";
 import { Loading, Nothing, Panel, Tile } from "../parts/layout.tsx";
@@ -22,25 +22,30 @@ import { HostLink } from "./host-storage.tsx";
 type Member = NonNullable<CephStatus["members"]>[number];
 
 function useCeph(): Loaded<CephStatus> {
-  const pause = (s?: CephStatus): number => (s?.pending === undefined ? 5000 : 2000);
+  const pause = (s?: CephStatus): number => (s?.pending !== undefined || (s?.storage !== "" && s?.ready === false) ? 2000 : 5000);
   return useLoaded(() => json<CephStatus>("operator/ceph"), [useCloud().refreshed], { keep: true, pause });
 }
 
-function State({ is }: { is: string }): VNode {
+function State({ is }: { is: string | undefined }): VNode | null {
+  if (is === undefined) return null;
   if (is === "adding" || is === "leaving") return <Condition is="moving">{is}</Condition>;
   return <Condition is={is === "up" ? "running" : is === "down" || is === "lost" ? "failed" : "stopped"}>{is}</Condition>;
 }
 
+/** A new member's monitor is down until the setup has reached that host, which is no failure. */
+const monitorOf = (m: Member): string | undefined =>
+  (m.monitor !== undefined && m.monitor !== "up" && m.disks?.every((d) => d.state === "adding") === true ? "adding" : m.monitor);
+
 function notesOf(s: CephStatus): VNode[] {
   const silent = s.ready && s.health === "HEALTH_UNKNOWN";
   const outage = silent ? w.noMonitors : s.outage;
-  const notes = [...s.warnings ?? [], ...s.problems ?? []].map((text) => <Finding key={text} is="warn">{text}</Finding>);
+  const notes = [...s.warnings ?? [], ...s.problems ?? []].map((text) => <Finding key={text} is="warn"><Advice text={text} /></Finding>);
 
   if (outage !== undefined) notes.unshift(<Finding is="failed">{sentence(outage)}</Finding>);
   if (s.ready && s.draining !== undefined) {
     notes.push(<Finding is={s.may_stop === true ? "done" : "warn"}>{w.mayStop(s.draining, s.may_stop === true)}</Finding>);
   }
-  return [...notes, ...(s.pending ?? []).map((step) => <p key={step} class="why">{w.pending(step)}</p>)];
+  return [...(s.pending ?? []).map((step) => <Finding key={step} is="moving">{w.pending(step)}</Finding>), ...notes];
 }
 
 function Figures({ s }: { s: CephStatus }): VNode {
@@ -52,7 +57,7 @@ function Figures({ s }: { s: CephStatus }): VNode {
 
   return (
     <div class="tiles">
-      <Tile title={w.health} icon={HeartPulse} value={w.healthOf(s.health)} note={s.ready ? s.health : w.notReady} />
+      <Tile title={w.health} icon={HeartPulse} value={s.ready ? w.healthOf(s.health) : w.notReady} note={s.ready ? s.health : w.needsHosts} />
       <Tile title={w.used} icon={Database} value={mib(s.used_mib)} unit={w.of(s.size_mib)} share={s.used_mib / Math.max(1, s.size_mib)} note={w.allCopies} />
       <Tile title={w.disksUp} icon={HardDrive} value={up(disks)} unit={w.outOf(disks.length)} share={shareUp(disks)} fullIsGood
         note={w.onHosts(members.filter((m) => m.disks !== undefined).length)} />
@@ -71,7 +76,7 @@ function Members({ all }: { all: readonly Member[] }): VNode {
         {all.map((m) => (
           <tr key={m.host}>
             <td class="tall"><HostLink id={m.host} name={m.name} />{m.essential && <p class="why">{w.essential}</p>}</td>
-            <td>{m.monitor !== undefined && <State is={m.monitor} />}</td>
+            <td><State is={monitorOf(m)} /></td>
             <td class="p2">{m.in_ceph ? w.inCeph : w.local}</td>
             <td class="p3 quiet">{m.version}</td>
             <td class="num deeds">
@@ -115,13 +120,16 @@ function Disks({ all }: { all: readonly Member[] }): VNode {
 }
 
 function Cluster({ s }: { s: CephStatus }): VNode {
+  // The leader has not looked at a new cluster yet.
+  if (s.members === undefined) return <Panel title={w.attention}><Finding is="moving">{w.starting}</Finding></Panel>;
+
   const notes = notesOf(s);
   return (
     <>
       <Figures s={s} />
       {notes.length > 0 && <Panel title={w.attention}><div class="work">{notes}</div></Panel>}
-      <Part title={w.hosts}><Members all={s.members ?? []} /></Part>
-      <Part title={w.disks}><Disks all={s.members ?? []} /></Part>
+      <Part title={w.hosts}><Members all={s.members} /></Part>
+      <Part title={w.disks}><Disks all={s.members} /></Part>
     </>
   );
 }

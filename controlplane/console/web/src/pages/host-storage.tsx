@@ -40,7 +40,7 @@ function PoolMenu({ h, p }: { h: Host; p: HostPool }): VNode {
   return (
     <Menu label={words.actionsOf(w.on(p.Name, h.Name))} items={[
       { name: `${w.move}…`, run: () => openForm(moveVolumeForm([h], p.Name)) },
-      !added && { name: `${w.add}…`, run: () => openMachineForm(addPoolForm([h])) },
+      !added && h.Storage === "" && { name: `${w.add}…`, run: () => openMachineForm(addPoolForm([h])) },
       added && { name: `${w.change}…`, run: () => openMachineForm(changePoolForm(h, p)) },
       added && { name: `${w.remove}…`, danger: true, run: () => openForm(removePoolForm(h, p)) },
     ]} />
@@ -53,7 +53,7 @@ export function Pools({ hosts }: { hosts: readonly Host[] }): VNode {
     [w.state, ({ h, p }) => textOf(poolState(h, p))],
     [w.space, ({ p }) => p.FreeMiB],
     [w.types, ({ p }) => p.Types?.join(), "p2"],
-    [w.path, ({ p }) => p.Path, "p3"],
+    [w.path, ({ h, p }) => h.Storage || p.Path, "p3"],
   ]);
   return (
     <Part title={w.pools}>
@@ -66,7 +66,7 @@ export function Pools({ hosts }: { hosts: readonly Host[] }): VNode {
               <td class="tall">{poolState(h, p)}</td>
               <td class="tall"><Space p={p} /></td>
               <td class="p2 tall">{p.Path === "" ? w.otherTypes : p.Types?.join(", ")}</td>
-              <td class="p3 quiet tall"><p class="reason">{p.Path}</p></td>
+              <td class="p3 quiet tall"><p class="reason">{h.Storage === "" ? p.Path : w.shared(h.Storage)}</p></td>
               <td class="num deeds"><PoolMenu h={h} p={p} /></td>
             </tr>
           ))}

@@ -7,9 +7,10 @@ import { cloud, useCloud } from "../data/cloud.ts";
 import { useLoaded } from "../data/hooks.ts";
 import { cancelJob, listJobs, type AccountJob } from "../data/jobs.ts";
 import type { ImportRun, SourceMachine } from "../data/types.gen.ts";
-import { bridgesOf, importForm, listMachines, machineName, sourceForm, type Listing } from "../forms/import.tsx";
+import { sourceForm } from "../forms/import-source.tsx";
+import { bridgesOf, importForm, listMachines, machineName, resumeForm, type Listing } from "../forms/import.tsx";
 import { When, instance } from "../parts/cells.tsx";
-import { confirm, openForm, type Form } from "../parts/form.ts";
+import { confirm, openForm } from "../parts/form.ts";
 import { Head } from "../parts/head.tsx";
 import { Loading, Nothing, Panel } from "../parts/layout.tsx";
 import { MachineAccessNotice, openMachineForm } from "../parts/machine-access.tsx";
@@ -78,7 +79,7 @@ function RunPanel({ run, job }: { run: ImportRun; job: ImportJob | undefined }):
 
   const remove = (): Promise<unknown> => json(`operator/imports/${run.id}`, "DELETE");
   const dismiss = (): void => work(() => remove().then(() => cloud.refresh()));
-  const resume: Form = { action: w.resumeImport(name), submit: w.resume, text: w.resumes, run: () => json(`operator/imports/${run.id}/resume`, "POST") };
+  const resume = (): void => openMachineForm(resumeForm(run, name));
 
   const shape = ({ running: "moving", waiting: "pending", succeeded: "running", failed: "failed" } as const)[run.state] ?? "stopped";
   const detail = { running: job?.Progress, waiting: w.waits, interrupted: w.interrupted, failed: run.error }[run.state];
@@ -86,7 +87,7 @@ function RunPanel({ run, job }: { run: ImportRun; job: ImportJob | undefined }):
     <span class="push row wrap">
       <When at={new Date(run.created)} />
       {run.state === "succeeded" && job?.Result !== undefined && <a class="btn small" href={`/instances/${job.Result}`}>{w.open}</a>}
-      {(run.state === "interrupted" || run.state === "failed") && <button class="btn small" onClick={() => openMachineForm(resume)}>{w.resume}…</button>}
+      {(run.state === "interrupted" || run.state === "failed") && <button class="btn small" onClick={resume}>{w.resume}…</button>}
       {unfinished
         ? <button class="btn small" onClick={() => confirm({ action: w.cancel, text: w.cancels(name), run: remove })}>{w.cancel}…</button>
         : <button class="btn plain small" disabled={busy} onClick={dismiss}>{w.dismiss}</button>}
@@ -103,7 +104,7 @@ function RunPanel({ run, job }: { run: ImportRun; job: ImportJob | undefined }):
         </p>
         <Progress job={job} />
         <ErrorMessage of={error} />
-        {run.output !== undefined && <details><summary>{w.output}</summary><pre class="transcript">{run.output}</pre></details>}
+        {run.output !== undefined && <details open={run.state === "failed"}><summary>{w.output}</summary><pre class="transcript">{run.output}</pre></details>}
       </div>
     </Panel>
   );

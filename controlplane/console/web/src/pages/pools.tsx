@@ -27,7 +27,8 @@ function Capacity({ hosts, volumes, moving }: { hosts: readonly Host[]; volumes:
   const size = sum(pools.map((p) => p.DiskMiB));
   const free = sum(pools.map((p) => p.FreeMiB));
 
-  const drives = hosts.flatMap((h) => h.Drives ?? []);
+  // A virtual disk or a RAID controller reports no health, which is no fault.
+  const drives = hosts.flatMap((h) => h.Drives ?? []).filter((d) => ["ok", "warning", "failing"].includes(d.Health));
   const healthy = drives.filter((d) => d.Health === "ok").length;
   const t = w.tiles;
   return (

@@ -1,9 +1,10 @@
 /** The versions that the machines run, and the upgrade to another version. */
 import type { VNode } from "preact";
+import { useEffect, useRef } from "preact/hooks";
 import { ignoring, json } from "../data/api.ts";
 import { useCloud } from "../data/cloud.ts";
 import { useLoaded } from "../data/hooks.ts";
-import type { Host, OperatorJob, Upgrade } from "../data/types.gen.ts";
+import type { Host, Upgrade } from "../data/types.gen.ts";
 import { finishForm, uploadForm } from "../forms/upgrade.tsx";
 import { openForm } from "../parts/form.ts";
 import { Panel } from "../parts/layout.tsx";
@@ -57,8 +58,29 @@ function Schema({ of }: { of: Upgrade }): VNode {
   );
 }
 
-/** The page's other scripts belong to the old version, so the new server does not have them. */
-const outdatesPage = (j: OperatorJob): boolean => j.state === "succeeded" && Date.parse(j.ended ?? "") > performance.timeOrigin;
+/** Reports whether the server now has other scripts or styles than this page. Their names contain a digest. */
+async function isOutdated(): Promise<boolean> {
+  const answer = await fetch("/", { headers: { Accept: "text/html" }, cache: "no-store" });
+  const served = (await answer.text()).match(/\/console\/[\w-]+\.(js|css)/g) ?? [];
+  return served.some((file) => document.querySelector(`[src="${file}"], [href="${file}"]`) === null);
+}
+
+/**
+ * Reloads the page after an upgrade that it has followed, and otherwise reports whether the user should. It does not reload by
+ * itself again, because servers behind one address can still have different versions.
+ */
+function useNewScripts(upgrading: boolean): boolean {
+  const [outdated = false] = useLoaded(async () => !upgrading && await isOutdated(), [upgrading, useCloud().refreshed], {
+    pause: (answer) => (answer === undefined ? 2000 : null),
+  });
+  const followed = useRef(false);
+  followed.current ||= upgrading;
+
+  useEffect(() => {
+    if (outdated && followed.current && !upgrading && document.querySelector("dialog[open]") === null) location.reload();
+  }, [outdated, upgrading]);
+  return outdated;
+}
 
 export function UpgradePage(): VNode {
   const c = useCloud();
@@ -66,6 +88,7 @@ export function UpgradePage(): VNode {
   const load = (): Promise<Upgrade | undefined> => ignoring(json<Upgrade>("operator/upgrade"), "NotInCluster");
   const [upgrade, unread] = useLoaded(load, [c.refreshed], { keep: true, pause: () => 3000 });
   const upgrades = jobs?.filter((j) => j.kind === "upgrade") ?? [];
+  const outdated = useNewScripts(upgrades.some(isActive));
 
   return (
     <>
@@ -73,7 +96,7 @@ export function UpgradePage(): VNode {
         <button class="btn main" disabled={upgrades.some(isActive)} onClick={() => openMachineForm(uploadForm)}>{w.upgrade}…</button>
       </MaintenanceHead>
       <JobsFailure jobs={jobs} failure={failure ?? unread} />
-      {upgrades.some(outdatesPage) && (
+      {outdated && (
         <p class="notice row">{w.reloadText}<button class="push btn small" onClick={() => location.reload()}>{w.reload}</button></p>
       )}
       <div class="stack">

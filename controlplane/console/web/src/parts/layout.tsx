@@ -36,7 +36,7 @@ interface TileProps {
 export const Tile = ({ title, icon, value, unit, share, fullIsGood = false, note }: TileProps): VNode => (
   <div class={fullIsGood ? "tile good" : "tile"}>
     <span class="row quiet"><Icon of={icon} />{title}</span>
-    <p><b>{value}</b> {unit}</p>
+    <p><b>{value}</b> <span>{unit}</span></p>
     {share !== undefined && <Meter share={share} />}
     {note !== undefined && <span class="faint">{note}</span>}
   </div>

@@ -10,8 +10,9 @@ import { openForm, type Form } from "./form.ts";
 import { Command } from "./parts.tsx";
 
 /** The server is asked each time, because the setting can change, and another tab can sign in with a link. */
-export const hasMachineAccess = (): Promise<boolean> =>
-  json<Session>("session").catch(() => cloud.session).then((session) => session?.machine_access === true);
+const currentSession = (): Promise<Session | null> => json<Session>("session").catch(() => cloud.session);
+
+export const hasMachineAccess = async (): Promise<boolean> => (await currentSession())?.machine_access === true;
 
 export function useMachineAccess(): boolean {
   const c = useCloud();
@@ -19,15 +20,20 @@ export function useMachineAccess(): boolean {
   return has ?? c.session?.machine_access === true;
 }
 
-const Explanation = ({ what }: { what: string }): VNode => (
-  <div class="notice machine-access">
-    <p><b>{w.title}.</b> {w.lacks(what)}</p>
-    <div class="ways">
-      <div><p>{w.byLink}</p><Command text={sh`mica console-login`} /></div>
-      <div><p>{w.bySetting}</p><Command text={sh`mica cloud-setting set machine-access any`} /></div>
+function Explanation({ what }: { what: string }): VNode {
+  const c = useCloud();
+  const [session = c.session] = useLoaded(currentSession, [c.refreshed]);
+  return (
+    <div class="notice machine-access">
+      <p><b>{w.title}.</b> {w.lacks(what)}</p>
+      {session?.machine_access_waits === true && <p><a href="/maintenance/upgrade">{w.finishFirst}</a> {w.waits}</p>}
+      <div class="ways">
+        <div><p>{w.byLink}</p><Command text={sh`mica console-login`} /></div>
+        <div><p>{w.bySetting}</p><Command text={sh`mica cloud-setting set machine-access any`} /></div>
+      </div>
     </div>
-  </div>
-);
+  );
+}
 
 /** It is empty if the session has machine access. `what` begins a sentence, such as "Adding a pool". */
 export const MachineAccessNotice = ({ what }: { what: string }): VNode | null => (useMachineAccess() ? null : <Explanation what={what} />);

@@ -46,7 +46,7 @@ export const machines: readonly Page[] = [
   }),
   page({
     title: "Import machines", addresses: ["/import"], audience: "operator", group: "Instances",
-    keywords: "proxmox pve libvirt kvm vmware vmx ova ovf convert v2v",
+    keywords: "proxmox pve libvirt kvm vmware vcenter vsphere esxi vmx ova ovf convert v2v",
     manual: "how-to/import",
     view: async () => (await import("../pages/import.tsx")).ImportPage,
   }),

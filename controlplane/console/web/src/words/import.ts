@@ -1,9 +1,11 @@
 /** Texts about importing machines. */
 import { plural } from "../words.ts";
 
+const needsV2V = "The server converts the machines with virt-v2v, so it needs the packages virt-v2v, nbdkit and libnbd-bin.";
+
 export const importWords = {
   needsAccess: "Importing a machine",
-  about: "Copy stopped machines from Proxmox, libvirt or an exported file into instances of your account. " +
+  about: "Copy stopped machines from Proxmox, libvirt, VMware or an exported file into instances of your account. " +
     "Mica keeps their disks, firmware and MAC addresses, and never changes the source.",
   choose: "Choose a source",
   kind: "Source",
@@ -11,16 +13,37 @@ export const importWords = {
     proxmox: "Proxmox node",
     libvirt: "libvirt on another machine",
     local: "libvirt on this server",
+    vcenter: "VMware vCenter",
+    esxi: "VMware ESXi",
+    vmx: "VMware ESXi over SSH, with a command",
     file: "File on this server",
+    mine: "File on my computer, with a command",
   },
-  vmware: "For vCenter or ESXi, export an OVA, or run mica import on a server.",
+  serverReads: "The server reads the source. Nothing is copied before you have seen the plan.",
+  notes: {
+    vcenter: needsV2V,
+    esxi: needsV2V,
+    vmx: "virt-v2v logs in to ESXi with your own SSH agent, so this import runs as a command on your computer. The machine must have no snapshots.",
+    mine: "The server cannot read your computer's files, so this import runs as a command there.",
+  } as Readonly<Record<string, string>>,
+  install: "1. The command needs Linux, mica, and these packages:",
+  signIn: "2. Sign in, unless mica already has a profile for this cloud:",
+  runThere: "3. Start the import. To see only the plan, add --dry-run.",
   host: "Host",
   user: "User",
   port: "SSH port",
+  password: "Password",
+  passwordHelp: "The server does not save it.",
+  inventory: "Path of the ESXi host",
+  inventoryHelp: "Its datacenter, any folders and cluster, and its name, as in vCenter's inventory.",
+  httpsPort: "HTTPS port",
+  noVerify: "Do not verify the certificate",
+  noVerifyHelp: "Another machine on the network could then read the password. It is safer to add VMware's CA to the server's trusted certificates.",
+  vmx: "Path of the .vmx file",
   file: "Path",
   fileHelp: "An .ova, .ovf or .vmx file, a definition of libvirt (.xml), or a configuration of Proxmox (.conf).",
   v2v: "Install virtio drivers with virt-v2v",
-  connect: "Connect",
+  next: "Continue",
   connecting: "Connecting",
   trust: (host: string) => `Connect to ${host}`,
   authorize: (user: string) => `1. Allow this server to log in. Run this on the source as ${user}:`,

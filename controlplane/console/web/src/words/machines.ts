@@ -4,6 +4,8 @@ export const accessWords = {
   title: "This session has no machine access",
   lacks: (what: string) => `${what} needs it, so that a leaked password or access key cannot give root on your machines.`,
   thisAction: "This action",
+  finishFirst: "Finish the upgrade first.",
+  waits: "Until then, no session can get machine access.",
   byLink: "Run this as root on a server, and open the link that it prints:",
   bySetting: "Or give machine access to every console session of the operator:",
   checkAgain: "Check again",

@@ -19,7 +19,7 @@ export const upgradeWords = {
   stateFirst: "The state is saved first. Volumes and buckets are not backed up.",
   nothing: "There is nothing to install. Every machine already runs this version.",
   blocked: (machine: string, why: string) => `${machine} is blocked: ${why}.`,
-  reloadText: "This page is still the previous version's.",
+  reloadText: "The server now runs another version than this page.",
   reload: "Reload",
 
   versions: "Versions",
