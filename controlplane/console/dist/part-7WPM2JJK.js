@@ -1,1 +1,0 @@
-import{o as r}from"/console/part-63KWJ56E.js";function n(t){let o=Math.min(4,Math.floor(Math.log2(Math.max(t,1))/10));return o===0?`${t} B`:`${(t/1024**o).toFixed(1)} ${"KMGT".charAt(o-1)}iB`}var i=t=>t>=1024&&t%256===0?`${r(t/1024)} GiB`:`${r(t)} MiB`;export{n as a,i as b};

@@ -1,1 +1,0 @@
-import{a as i}from"/console/part-QVKH3EGS.js";import{a as e}from"/console/part-J7HZYZOC.js";var t=({is:n,children:o})=>e("div",{class:"plan-line",children:[e(i,{is:n}),e("div",{children:o})]}),d=n=>n.charAt(0).toUpperCase()+n.slice(1).replace(/\.?$/,".");export{t as a,d as b};

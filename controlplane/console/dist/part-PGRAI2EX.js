@@ -1,1 +1,0 @@
-import{a as s,b as m}from"/console/part-SRTZANDP.js";import{b as i}from"/console/part-IBKNAOD4.js";import{a as d}from"/console/part-J7HZYZOC.js";function R(p,e,r){let t=`${p}-sort`,n=i().searchParams.get(t)??"",a=r.find(([o])=>o===n.replace(/^-/,""))?.[1];return[r.map(([o,,y=""])=>d(m,{name:t,column:o,title:o,kind:y},o)),a===void 0?e:s(e,a,n.startsWith("-"))]}export{R as a};
