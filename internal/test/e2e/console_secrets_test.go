@@ -35,7 +35,7 @@ func TestConsoleSecrets(t *testing.T) {
 	o.Sees("secret:shop/db")
 	o.Click("Tag all results…")
 	o.Submit("Tag key", "term", "Tag value", "winter")
-	o.Sees("course=net, term=winter")
+	o.Sees("course=net\nterm=winter")
 	o.Inspect("tags")
 	o.Do(chromedp.SendKeys(`input[name="key"]`, "other", chromedp.ByQuery))
 	o.Click("Find resources")

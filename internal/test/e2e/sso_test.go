@@ -98,6 +98,7 @@ func TestSingleSignOnOfAClass(t *testing.T) {
 	amy.Click("Launch instance")
 	amy.Set("Name", "amys-web")
 	amy.Launch()
+	amy.Click("Activity")
 	amy.Sees("network ready")
 	instance := regexp.MustCompile(`i-[0-9a-f]{17}`).FindString(amy.text())
 	m.wantEvent(t, "Amy@campus.example", "RunInstances")

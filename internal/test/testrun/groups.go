@@ -26,6 +26,9 @@ const race testkit.Group = "race"
 
 const install = "deploy/dev/install-packages.sh "
 
+// prepareBrowser installs Chromium and the accessibility checker.
+var prepareBrowser = []string{install + "long-console", "make -s node", "cd controlplane/console && go run ./generate -check"}
+
 var groups = []group{
 	{
 		name: testkit.GroupBackup, about: "clouds that are destroyed and restored, and backups under seeded faults",
@@ -40,7 +43,7 @@ var groups = []group{
 	{
 		name: testkit.GroupConsole, about: "the web console in a browser",
 		typical: 45 * time.Second,
-		prepare: []string{install + "long-console", "make -s node", "cd controlplane/console && go run ./generate -check"},
+		prepare: prepareBrowser,
 	},
 	{
 		name: testkit.GroupDebian, about: "Debian guests: cloud-init, fast launch, kernel upgrades, IPv6, Run Command, the course",
@@ -111,7 +114,7 @@ var groups = []group{
 	{
 		name: testkit.GroupStorage, about: "Ceph, volumes that load from snapshots, and volumes and buckets under faults",
 		typical: 2 * time.Minute,
-		prepare: []string{install + "long-storage"},
+		prepare: append([]string{install + "long-storage"}, prepareBrowser...),
 	},
 	{
 		name: testkit.GroupUpgrade, about: "upgrades from every released schema, and the largest requests on three servers",
