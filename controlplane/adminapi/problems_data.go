@@ -80,9 +80,14 @@ func (a *API) unprotectedData(v store.View, _ problem.Scope) (out []problem.Prob
 			if !ok {
 				continue
 			}
-			if !item.Lost() {
+			switch {
+			case !item.Lost():
 				p.Cause = "It has a copy, which cannot be read without the cloud's state, and that state is only on the same machine. " +
 					"The operator can turn on backups or peer copies, or add servers."
+			case backupsAreOn:
+				p.Cause += " Backups are on, but none on another machine has it yet."
+			default:
+				p.Cause += " The operator can turn on backups."
 			}
 			if backupsAreOn {
 				p = p.WithOperatorRemedy(backUpNow)
@@ -118,9 +123,10 @@ func needsCopy(i *model.Instance) bool {
 
 // unprotected returns the problem of an item. An attached volume counts as its instance.
 func unprotected(v store.View, item copies.Item) (p problem.Problem, ok bool) {
-	const cause = "The failure of one machine would destroy the data, and the snapshots on it. The operator can turn on backups."
+	const cause = "The failure of one machine would destroy the data, and the snapshots on it."
 
 	switch {
+	case item.Kind == copies.Volume && store.Volumes.Get(v, item.ID).IsCD(): // a guest cannot write to it, and replication skips it
 	case item.Kind == copies.Instance || (item.Kind == copies.Volume && item.Instance != ""):
 		i := store.Instances.Get(v, cmp.Or(item.Instance, item.ID))
 		if i != nil && needsCopy(i) {

@@ -67,6 +67,23 @@ func TestSnapshotOnTheSameHostIsNoCopy(t *testing.T) {
 	c.wantProblems(c.unprotectedData, "instance-without-copy: mica show i-1")
 }
 
+func TestACDNeedsNoCopy(t *testing.T) {
+	c := newTwoHosts(t, "")
+	c.launch("i-1", "web", "h1", "", 512)
+	attach := func(device string) {
+		c.update(func(tx *store.Tx) error {
+			v := *store.Volumes.Get(tx, store.Instances.Get(tx, "i-1").RootVolume)
+			v.ID, v.Device, v.Made = "vol-2", device, true
+			return store.Volumes.Put(tx, &v)
+		})
+	}
+
+	attach(model.CDDevices[0])
+	c.wantProblems(c.unprotectedData)
+	attach("/dev/sdf")
+	c.wantProblems(c.unprotectedData, "instance-without-copy: mica show i-1")
+}
+
 func TestProblemsOfAHost(t *testing.T) {
 	c := newTwoHosts(t, "")
 	c.wantProblems(hostProblems)

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"regexp"
 	"slices"
 	"time"
 
@@ -154,7 +155,16 @@ func (c *Console) listsInstances(r *http.Request, region string) bool {
 type LastStart struct {
 	At    time.Time         `json:"at"`
 	Steps []model.BootEvent `json:"steps"`
+	// Migrated says that the steps are those of a live migration.
+	Migrated bool `json:"migrated,omitempty"`
+	// Restarted says why Mica has restarted the instance by itself.
+	Restarted string `json:"restarted,omitempty"`
+	// GuestStarted is not changed by a migration. It is zero if it is unknown.
+	GuestStarted time.Time `json:"guest_started,omitzero"`
 }
+
+// hostID matches a host's ID in a sentence, which accounts must not see.
+var hostID = regexp.MustCompile(` host-\w+`)
 
 // lastStart responds with the steps of an instance's last start. Only the operator gets their details, which can reveal
 // the host.
@@ -168,7 +178,8 @@ func (c *Console) lastStart(w http.ResponseWriter, r *http.Request) {
 	out := LastStart{Steps: []model.BootEvent{}}
 	if i := store.Instances.Get(v, id); i != nil {
 		if b := lifecycle.Boot(v, i); b != nil {
-			out.At, out.Steps = b.Created, slices.Clone(b.Steps)
+			out = LastStart{At: b.Created, Steps: append(out.Steps, b.Steps...), Migrated: b.Move.From != "", GuestStarted: b.GuestStarted()}
+			out.Restarted = hostID.ReplaceAllString(b.Restart.Why, "")
 		}
 	}
 	slices.SortStableFunc(out.Steps, func(x, y model.BootEvent) int { return x.At.Compare(y.At) })

@@ -23,14 +23,21 @@ type InstanceJob struct {
 }
 
 func startRollback(r *http.Request, client instancesnapshot.Client, in snapshotRequest) (any, error) {
-	if in.Snapshot == "" {
+	if in.Snapshot == "" && !in.KeptDisks {
 		return nil, errors.New("a snapshot is required")
 	}
-	plan, err := client.PlanRollback(r.Context(), in.Instance, in.Snapshot)
+	plan, err := planRollback(r, client, in)
 	if err == nil {
 		_, err = client.Start(r.Context(), plan)
 	}
 	return nil, err
+}
+
+func planRollback(r *http.Request, client instancesnapshot.Client, in snapshotRequest) (*instancesnapshot.Plan, error) {
+	if in.KeptDisks {
+		return client.PlanFailback(r.Context(), in.Instance)
+	}
+	return client.PlanRollback(r.Context(), in.Instance, in.Snapshot)
 }
 
 func startClone(r *http.Request, client instancesnapshot.Client, in snapshotRequest) (any, error) {

@@ -8,7 +8,11 @@ import (
 )
 
 // snapshotRequest is the input of the handlers in this file. A POST has it as JSON, and other requests in the query.
-type snapshotRequest struct{ Instance, Snapshot, Name string }
+type snapshotRequest struct {
+	Instance, Snapshot, Name string
+	// KeptDisks asks for a rollback to the disks that a failover has kept.
+	KeptDisks bool
+}
 
 type snapshotHandler func(r *http.Request, client instancesnapshot.Client, in snapshotRequest) (any, error)
 
@@ -27,7 +31,7 @@ func (c *Console) handleInstanceSnapshots(mux *http.ServeMux) {
 		return nil, client.Delete(r.Context(), in.Snapshot)
 	})
 	handle("GET", "rollback", func(r *http.Request, client instancesnapshot.Client, in snapshotRequest) (any, error) {
-		plan, err := client.PlanRollback(r.Context(), in.Instance, in.Snapshot)
+		plan, err := planRollback(r, client, in)
 		if err != nil {
 			return nil, err
 		}
@@ -44,7 +48,8 @@ func (c *Console) handleInstanceSnapshots(mux *http.ServeMux) {
 
 func (c *Console) serveSnapshots(h snapshotHandler) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
-		in := snapshotRequest{Instance: r.URL.Query().Get("instance"), Snapshot: r.URL.Query().Get("snapshot")}
+		query := r.URL.Query()
+		in := snapshotRequest{Instance: query.Get("instance"), Snapshot: query.Get("snapshot"), KeptDisks: query.Get("kept-disks") == "true"}
 		if r.Method == http.MethodPost {
 			if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 16<<10)).Decode(&in); err != nil {
 				http.Error(w, "the request is not valid JSON: "+err.Error(), http.StatusBadRequest)

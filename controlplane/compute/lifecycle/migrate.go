@@ -82,7 +82,7 @@ func migrate(tx *store.Tx, old *model.Boot, to, by string, policy scheduler.Poli
 	b := newBoot(tx, &next, next.LastEpoch, Size{old.VCPUs, old.MemoryMiB, old.Network}, assignment)
 	b.GuestAgent, b.Hardware = old.GuestAgent, old.Hardware
 	b.Group, b.Partition, b.Dedicated, b.Machine = old.Group, old.Partition, old.Dedicated, cmp.Or(old.MachineSeen, old.Machine)
-	b.Move = model.Move{From: old.Host, Epoch: old.Epoch, By: by}
+	b.Move = model.Move{From: old.Host, Epoch: old.Epoch, By: by, GuestStarted: old.GuestStarted()}
 	if err := store.Boots.Put(tx, b); err != nil {
 		return nil, err
 	}

@@ -198,8 +198,8 @@ func PlaceRestored(tx *store.Tx, i *model.Instance, policy scheduler.Policy) (wh
 }
 
 // FetchRestored tells a host to read a restored volume from its snapshot, although no guest needs the volume yet. For a
-// volume without a host, it prefers the host of the instance's other volumes, and then the host with the most free
-// space. It does nothing if no host can read the snapshot.
+// volume without a host, it prefers the host of the instance's other volumes, then the host where the instance last ran
+// if that has room, and then the host with the most free space. It does nothing if no host can read the snapshot.
 func FetchRestored(tx *store.Tx, v *model.Volume) error {
 	next := *v
 	next.Restore = model.RestoreFetching
@@ -223,6 +223,12 @@ func FetchRestored(tx *store.Tx, v *model.Volume) error {
 	}
 	next.Host = slices.MaxFunc(hosts, func(a, b *model.Host) int { return cmp.Compare(room(a), room(b)) }).ID
 
+	if i := store.Instances.Get(tx, v.Instance); i != nil && Boot(tx, i) != nil {
+		last := Boot(tx, i).Host
+		if slices.ContainsFunc(hosts, func(h *model.Host) bool { return h.ID == last && room(h) >= v.SizeGiB<<10 }) {
+			next.Host = last
+		}
+	}
 	for _, h := range hosts { // for a file system, prefer the host that stores its replica
 		if s := store.Snapshots.Get(tx, v.SnapshotID); v.FileSystem != "" && s.Replica != "" && h.Mounts(s.Repository) {
 			next.Host = h.ID

@@ -262,7 +262,9 @@ var consoleRoutes = map[string]func(in input) *command{
 	"DELETE instance-snapshots": func(in input) *command {
 		return mica("snapshot", in.text("instance"), in.text("snapshot")).set("delete", true)
 	},
-	"POST rollback": func(in input) *command { return mica("rollback", in.text("Instance"), in.text("Snapshot")) },
+	"POST rollback": func(in input) *command {
+		return mica("rollback", in.text("Instance"), in.text("Snapshot")).set("kept-disks", in.is("KeptDisks"))
+	},
 	"POST clone": func(in input) *command {
 		return mica("clone", in.text("Instance"), in.text("Name")).flag("from", in.text("Snapshot"))
 	},

@@ -313,6 +313,20 @@ type Move struct {
 	Ready  bool   // the destination host is ready to receive the guest
 	Cancel string // why the migration was cancelled; the source host decides whether that is too late
 	Done   bool   // the guest now belongs to this boot
+
+	// GuestStarted is the source boot's GuestStarted.
+	GuestStarted time.Time `since:"25,optional" json:",omitzero"`
+}
+
+// GuestStarted returns when the guest was started, possibly on another host. It is zero after a migration by an older release.
+func (b *Boot) GuestStarted() time.Time {
+	switch {
+	case b.Move.From != "":
+		return b.Move.GuestStarted
+	case !b.Restart.Begun.IsZero():
+		return b.Restart.Begun
+	}
+	return b.Created
 }
 
 // Incoming reports whether a guest may still migrate to this boot.

@@ -25,7 +25,7 @@ func TestConsoleCommands(t *testing.T) {
 	o.Click("Run command…")
 	o.Submit("Run on", "Instances with a tag", "Tag key", "team", "Tag value", "a", "commands", "echo '<b>'")
 	o.Sees("echo '<b>'")
-	o.Sees("The targets selected no managed instance.")
+	o.Sees("its targets selected no running, managed instance")
 	o.Inspect("command")
 
 	o.open("Commands")

@@ -46,7 +46,7 @@ func TestConsoleExperiments(t *testing.T) {
 	o.Sees("Only wait")
 	o.Inspect("experiments")
 	o.ClickInRow("Only wait", "Preview")
-	o.holds(`document.querySelector("h1").textContent.includes("Only wait")`) // the template has no name
+	o.holds(`document.querySelector("h1")?.textContent.includes("Only wait")`) // the template has no name
 	o.open("Experiments")
 	o.ClickInRow("Only wait", "Delete")
 	o.Submit()

@@ -67,6 +67,17 @@ func TestConsoleWithARealGuest(t *testing.T) {
 		t.Errorf("the clone's volumes contain %q", got)
 	}
 	o.turnOnBackups()
+
+	// The form stops the running instance, and starts it again.
+	o.Do(chromedp.Navigate(o.At("/instances/" + web)))
+	write("after-the-backup")
+	o.openTab("Snapshots")
+	o.Click("Restore from a backup…")
+	o.Submit("Method", "Overwrite")
+	o.Click("Done")
+	if got := o.runOverSSH(downloads, web, read); got != "root-now\ndata-now" {
+		t.Errorf("after the restore the volumes contain %q", got)
+	}
 }
 
 func (m *Mica) publicAddress(id string) string {

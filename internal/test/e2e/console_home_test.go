@@ -80,4 +80,22 @@ func TestConsoleKeepsTypedText(t *testing.T) {
 	o.Click("Cancel")
 	o.Click("Create stack…")
 	o.holds(typed + ` === ""`)
+
+	// The template also survives an Escape in a later step, and after Back.
+	const template = "Resources: {Clerk: {Type: 'AWS::IAM::User'}}"
+	o.Set("Stack name", "shop")
+	o.Set("Template", template)
+	for _, goesBack := range []bool{false, true} {
+		o.Submit()
+		o.Sees(allowIAM)
+		if goesBack {
+			o.Click("Back")
+			o.holds(typed + ` !== undefined`)
+		}
+		o.Keys(kb.Escape)
+		o.holds(`document.querySelector("dialog[open]") === null`)
+
+		o.Click("Create stack…")
+		o.holds(typed + ` === "` + template + `"`)
+	}
 }

@@ -32,7 +32,7 @@ const simulatedGaps = `{
 		constructor() {
 			queueMicrotask(() => {
 				this.onopen();
-				this.onmessage({data: new TextEncoder().encode("\x1bc\x1b[?7l\x1b[2J" + "x".repeat(400) + "end-of-line").buffer});
+				this.onmessage({data: new TextEncoder().encode("\x1bc\x1b[?7l\x1b[2J" + "x".repeat(400) + "\x1b[38;2;1;200;3mend-of-line").buffer});
 			});
 		}
 		close() {}
@@ -133,6 +133,7 @@ func (b *Browser) checkInstancePage(id string) {
 	b.Sees("ssh ubuntu@")
 	b.openTab("Console")
 	b.holds(`document.querySelector(".xterm-rows")?.textContent.includes("x".repeat(400) + "end-of-line")`)
+	b.holds(`[...document.querySelectorAll(".xterm-rows span")].some((e) => getComputedStyle(e).color === "rgb(1, 200, 3)")`)
 	b.openTab("Network")
 	b.Sees("on TCP port 22")
 	b.lacks("Port 22 is closed")

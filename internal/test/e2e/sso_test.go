@@ -98,9 +98,10 @@ func TestSingleSignOnOfAClass(t *testing.T) {
 	amy.Click("Launch instance")
 	amy.Set("Name", "amys-web")
 	amy.Launch()
-	amy.Click("Activity")
+	amy.Sees("Launch time")
+	instance := regexp.MustCompile(`\bi-[0-9a-f]{17}`).FindString(amy.text())
+	amy.openTab("Activity")
 	amy.Sees("network ready")
-	instance := regexp.MustCompile(`i-[0-9a-f]{17}`).FindString(amy.text())
 	m.wantEvent(t, "Amy@campus.example", "RunInstances")
 
 	t.Log("another student signs in from a laptop, and does not see that instance")
@@ -130,9 +131,9 @@ func TestSingleSignOnOfAClass(t *testing.T) {
 	t.Log("an assistant has only their own class")
 	tom := m.Browser()
 	tom.signOn("tom", "tom@campus.example")
-	tom.Click("Classes")
+	tom.open("Classes")
 	tom.Sees("networks")
-	if page := tom.text(); strings.Contains(page, "databases") || strings.Contains(page, "Backups") {
+	if page := tom.text(); strings.Contains(page, "databases") || strings.Contains(page, "Hosts") {
 		t.Errorf("the assistant sees:\n%s", page)
 	}
 	tom.Click("networks")

@@ -87,6 +87,15 @@ func TestConsoleFailsOver(t *testing.T) {
 	b.Do(chromedp.Navigate(b.At("/hosts/" + before.On + "/instances")))
 	b.Sees("shop")
 
+	// The instance's page tells of the failover, and offers the old disks when their host is back.
+	b.Do(chromedp.Navigate(b.At("/instances/" + before.Instance + "/activity")))
+	b.Sees("Mica restarted the instance, because its host was lost.")
+	require.NoError(t, c.PowerOn(t.Context(), before.Host))
+	b.Click("Overview")
+	b.Click("Return to the kept disks…")
+	b.Submit()
+	testkit.Wait(t, deadline, "the guest to run on its old host", func() bool { return len(c.processes(t, before.Instance)[before.Host]) > 0 })
+
 	for _, s := range b.Trouble {
 		t.Error(s)
 	}

@@ -25,6 +25,13 @@ export async function startRollback(i: Instance, s: InstanceSnapshot): Promise<v
   await json(path("rollback", i.region), "POST", { Instance: i.id, Snapshot: s.id });
 }
 
+/** The same for a return to the disks that a failover has kept. */
+export const failbackEffects = (i: Instance): Promise<string[]> => json(path("rollback", i.region, { instance: i.id, "kept-disks": "true" }));
+
+export async function startFailback(i: Instance): Promise<void> {
+  await json(path("rollback", i.region), "POST", { Instance: i.id, KeptDisks: true });
+}
+
 /** An empty `snapshot` means the volumes' current content. */
 export async function startClone(i: Instance, name: string, snapshot: string): Promise<void> {
   await json(path("clone", i.region), "POST", { Instance: i.id, Snapshot: snapshot, Name: name });

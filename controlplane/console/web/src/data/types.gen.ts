@@ -1210,6 +1210,7 @@ export interface InstanceExplanation {
       readonly "Ready": boolean;
       readonly "Cancel": string;
       readonly "Done": boolean;
+      readonly "GuestStarted"?: string;
     };
     readonly "Attempts": ReadonlyArray<{
       readonly "Host": string;
@@ -2355,6 +2356,9 @@ export interface LastStart {
     readonly "At": string;
     readonly "Detail": string;
   }> | null;
+  readonly "migrated"?: boolean;
+  readonly "restarted"?: string;
+  readonly "guest_started"?: string;
 }
 
 export interface SelectorPreview {

@@ -1,8 +1,8 @@
-/** Forms that schedule backups and restore from them. */
+/** Forms that schedule backups. */
 import type { VNode } from "preact";
 import { json, messageOf } from "../data/api.ts";
 import { save } from "../data/key.ts";
-import type { BackupRestored, BackupStatus } from "../data/types.gen.ts";
+import type { BackupStatus } from "../data/types.gen.ts";
 import { mergedAtSubmit } from "../parts/form-merge.ts";
 import type { Form, FormField } from "../parts/form.ts";
 import { Copy } from "../parts/parts.tsx";
@@ -94,24 +94,3 @@ export const turnOffForm: Form = {
   danger: true,
   run: () => json("operator/backups", "DELETE"),
 };
-
-const restoredLines = (r: BackupRestored, inPlace: boolean): string[] => [
-  ...(r.instance === undefined ? [] : [inPlace ? w.canStart(r.instance) : w.starting(r.instance)]),
-  ...(r.volumes ?? []).map(({ volume = "", replaced, original }) => (inPlace ? w.replaced(volume, replaced) : w.copied(volume, original))),
-  ...(r.notes ?? []),
-];
-
-/** Restores an instance, a volume or a file system from a backup, as a copy or in place. */
-export function restoreForm(backup: string, item: { id: string; name: string; account: string }, inPlace: boolean): Form {
-  const kind = w.kindOf(item.id);
-  return {
-    action: inPlace ? w.overwrite : w.restoreCopy,
-    text: inPlace ? w.overwrites(item.name === item.id ? item.id : `${item.name} (${item.id})`, item.account, kind) : w.copies(item.name, item.account, kind),
-    danger: inPlace,
-    run: async (_, work) => {
-      work.progress(w.restoring);
-      const restored = await json<BackupRestored>("operator/backups/restore", "POST", { id: item.id, from: backup, in_place: inPlace });
-      work.show(restoredLines(restored, inPlace).map((line) => <p key={line}>{line}</p>));
-    },
-  };
-}

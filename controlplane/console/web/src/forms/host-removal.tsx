@@ -66,7 +66,9 @@ export function removeHostForm(h: Host): Form {
     text: <><p>{w.removes}</p>{safer}</>,
     fields: h.Up ? [] : [{ kind: "check", name: "lost", label: w.lost }, nameField(h.Name, (v) => v.checked("lost"))],
     preview: async (v) => {
-      const plan = await json<HostChange>(`operator/hosts/${h.ID}/removal?lost=${v.checked("lost")}`);
+      const plan = await json<HostChange>(`operator/hosts/${h.ID}/removal?lost=${v.checked("lost")}`).catch((e: unknown) => {
+        throw h.Up && !h.Retiring && hasCode(e, "DependencyViolation") ? new Error(w.notRetired) : e;
+      });
       digests.set(v.checked("lost"), plan.digest ?? "");
       return <Loss plan={plan} none={w.nothingLost} />;
     },

@@ -1,7 +1,7 @@
 /** The forms that take a snapshot of an instance, roll it back, clone it, and create an image from it. */
 import { ec2 } from "../data/api.ts";
 import { cloud, type Instance } from "../data/cloud.ts";
-import { instanceSnapshots, rollbackEffects, startClone, startRollback, takeSnapshot } from "../data/instance-snapshots.ts";
+import { failbackEffects, instanceSnapshots, rollbackEffects, startClone, startFailback, startRollback, takeSnapshot } from "../data/instance-snapshots.ts";
 import type { InstanceSnapshot } from "../data/types.gen.ts";
 import type { Form } from "../parts/form.ts";
 import { go } from "../parts/route.ts";
@@ -26,6 +26,12 @@ export async function rollbackForm(i: Instance, s: InstanceSnapshot): Promise<Fo
     run: () => startRollback(i, s).then(() => showProgress(i)),
   };
 }
+
+export const failbackForm = (i: Instance): Form => ({
+  action: w.failBack, danger: true,
+  preview: async () => (await failbackEffects(i)).map((line) => <p key={line}>{line}</p>),
+  run: () => startFailback(i).then(() => showProgress(i)),
+});
 
 /** Suggests "web-2" for "web", or the next number that no instance has. */
 function cloneName(i: Instance): string {

@@ -3,7 +3,7 @@ import type { VNode } from "preact";
 import { useMemo } from "preact/hooks";
 import { json } from "../data/api.ts";
 import type { BackupItem } from "../data/types.gen.ts";
-import { restoreForm } from "../forms/backups.tsx";
+import { restoreForm } from "../forms/backup-restore.tsx";
 import { Called, Id } from "../parts/cells.tsx";
 import { Head } from "../parts/head.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
@@ -16,7 +16,8 @@ function rows(backup: string, items: readonly BackupItem[]): Row[] {
   const names = new Map(items.map((x) => [x.id, x.name || x.id]));
   return items.map((x) => {
     const name = x.name || (x.instance === undefined ? x.id : w.volumeOf(names.get(x.instance) ?? x.instance));
-    const item = { id: x.id, name, account: x.account_name || x.account }, deleted = x.deleted === true;
+    const item = { id: x.id, name, account: x.account_name || x.account, instance: x.instance ?? x.id };
+    const deleted = x.deleted === true;
     const kind = `${w.kindOf(x.id)}${deleted ? w.deleted : ""}`;
     return {
       id: x.id,

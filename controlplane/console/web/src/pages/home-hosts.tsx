@@ -14,7 +14,9 @@ const shareOf = (used: number, all: number): number => (all > 0 ? used / all : 0
 function AmountTile({ title, icon, used, all }: { title: string; icon: typeof Cpu; used: number; all: number }): VNode {
   if (all === 0) return <Tile title={title} icon={icon} value="–" note={w.unknown} />;
   const free = amountOf(Math.max(0, all - used)).join(" ");
-  return <Tile title={title} icon={icon} value={amountOf(used, all)[0]} unit={w.of(amountOf(all).join(" "))} share={used / all} note={w.free(free)} />;
+  const [value, unit] = amountOf(used), whole = amountOf(all);
+  const ofWhole = w.of(whole.join(" "));
+  return <Tile title={title} icon={icon} value={value} unit={unit === whole[1] ? ofWhole : `${unit} ${ofWhole}`} share={used / all} note={w.free(free)} />;
 }
 
 function backupNote({ backups_on, last_backup }: Overview): string {

@@ -1,12 +1,11 @@
 /** The Activity tab of an instance: its jobs, its events and its last start. */
 import type { VNode } from "preact";
-import { json } from "../data/api.ts";
 import { lookupEvents, type Event } from "../data/audit.ts";
-import { hostName, useCloud, type Instance } from "../data/cloud.ts";
+import { hostName, type Instance } from "../data/cloud.ts";
 import { useLoaded } from "../data/hooks.ts";
 import { hostLink } from "../data/hosts.ts";
 import { listJobs } from "../data/jobs.ts";
-import type { LastStart as Start } from "../data/types.gen.ts";
+import { useLastStart } from "../data/last-start.ts";
 import { Loading, Panel } from "../parts/layout.tsx";
 import { List } from "../parts/list.tsx";
 import { ErrorMessage } from "../parts/parts.tsx";
@@ -21,11 +20,13 @@ const detailOf = (text: string): VNode | string => (hostName(text) === "" ? text
 
 /** The duration of each step of the last start. */
 function LastStart({ i }: { i: Instance }): VNode {
-  const [start] = useLoaded(() => json<Start>(`starts/${i.id}`), [i, useCloud().changed], { keep: true });
+  const start = useLastStart(i);
   const steps = start?.steps ?? [];
   const began = Date.parse(steps[0]?.At ?? start?.at ?? "");
+  const title = start?.migrated === true ? w.lastMigration : pageWords.instance.start;
   return (
-    <Panel title={pageWords.instance.start} more={start !== undefined && <span class="push faint">{words.ago(since(new Date(began)))}</span>}>
+    <Panel title={title} more={start !== undefined && <span class="push faint">{words.ago(since(new Date(began)))}</span>}>
+      {start?.restarted !== undefined && <p class="why">{w.restarted(start.restarted)}</p>}
       <ol class="steps">
         {steps.map((s) => (
           <li>

@@ -4,6 +4,7 @@ import type { VNode } from "preact";
 import { filtered, type Node } from "../data/api.ts";
 import { condition, useCloud, type Instance } from "../data/cloud.ts";
 import { useLoaded } from "../data/hooks.ts";
+import { useLastStart } from "../data/last-start.ts";
 import { notesOf } from "../data/notes.ts";
 import { protectionOf } from "../data/protection.ts";
 import { shapeOf, useShapes } from "../data/type-sizes.ts";
@@ -21,6 +22,7 @@ import { memorySize } from "../words/sizes.ts";
 import { Details, Settings, Tags } from "./details.tsx";
 import { Replica } from "./instance-replica.tsx";
 import { SSH, rulesOf } from "./reach.tsx";
+import { KeptDisks } from "./snapshots.tsx";
 import { WindowsLogin } from "./windows.tsx";
 
 function Figures({ i }: { i: Instance }): VNode {
@@ -38,7 +40,8 @@ function Figures({ i }: { i: Instance }): VNode {
 
   const shape = shapeOf(i);
   const [memory = "–", memoryUnit = ""] = shape === undefined ? [] : memorySize(shape.memory).split(" ");
-  const [uptime = "–", uptimeUnit = ""] = running ? since(i.since).split(" ") : [];
+  const started = new Date(useLastStart(i)?.guest_started ?? i.since); // EC2's launch time ignores automatic restarts
+  const [uptime = "–", uptimeUnit = ""] = running ? since(started).split(" ") : [];
   const gib = volumes?.reduce((sum, v) => sum + v.size, 0);
   return (
     <div class="tiles">
@@ -46,7 +49,7 @@ function Figures({ i }: { i: Instance }): VNode {
       <Tile title={t.memory} icon={MemoryStick} value={memory} unit={memoryUnit} {...load(used.memory)} />
       <Tile title={t.storage} icon={HardDrive} value={gib === undefined ? "–" : count(gib)} unit="GiB"
         note={<a href={`/instances/${i.id}/storage`}>{plural(i.volumes.length, "volume")}</a>} />
-      <Tile title={t.uptime} icon={Clock} value={uptime} unit={uptimeUnit} note={running ? t.since(dateTime(i.since)) : condition(i).label} />
+      <Tile title={t.uptime} icon={Clock} value={uptime} unit={uptimeUnit} note={running ? t.since(dateTime(started)) : condition(i).label} />
     </div>
   );
 }
@@ -98,6 +101,7 @@ export function Overview({ i, image }: { i: Instance; image: Node | null | undef
   const operator = useCloud().session?.operator === true;
   return (
     <>
+      <KeptDisks i={i} />
       <Figures i={i} />
       <div class="panels overview">
         <div class="boxed">

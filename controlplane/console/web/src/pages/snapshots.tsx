@@ -1,11 +1,14 @@
 /** On an instance's page: its snapshots, and the progress of rollbacks and clones. */
 import type { VNode } from "preact";
+import { filtered } from "../data/api.ts";
 import { useCloud, type Instance } from "../data/cloud.ts";
 import { useLoaded } from "../data/hooks.ts";
 import { isSettled } from "../data/instance-actions.ts";
 import { deleteSnapshot, dismissJob, instanceSnapshots, jobsOf, sizeOf } from "../data/instance-snapshots.ts";
 import type { InstanceSnapshot, Job } from "../data/types.gen.ts";
-import { cloneForm, rollbackForm, snapshotForm } from "../forms/snapshots.tsx";
+import { listVolumes } from "../data/volumes.ts";
+import { restoreInstanceForm } from "../forms/backup-restore.tsx";
+import { cloneForm, failbackForm, rollbackForm, snapshotForm } from "../forms/snapshots.tsx";
 import { FormButton } from "../parts/form-button.tsx";
 import { confirm, openForm } from "../parts/form.ts";
 import { JobNotice } from "../parts/jobs.tsx";
@@ -41,15 +44,32 @@ function SnapshotItem({ i, s }: { i: Instance; s: InstanceSnapshot }): VNode {
 }
 
 export function Snapshots({ i }: { i: Instance }): VNode {
-  const [all, failure] = useLoaded(() => instanceSnapshots(i.region, i.id), [i.id, useCloud().rest], { keep: true });
+  const c = useCloud();
+  const [all, failure] = useLoaded(() => instanceSnapshots(i.region, i.id), [i.id, c.rest], { keep: true });
+  const buttons = (
+    <span class="push row">
+      {c.session?.operator === true && <FormButton label={w.fromBackup} form={() => restoreInstanceForm(i)} />}
+      <FormButton label={w.snapshot} form={() => snapshotForm(i)} />
+    </span>
+  );
   return (
-    <Part title={w.title} more={isSettled(i) && <span class="push"><FormButton label={w.snapshot} form={() => snapshotForm(i)} /></span>}>
+    <Part title={w.title} more={isSettled(i) && buttons}>
       {all === undefined && failure === null && <Loading />}
       {all?.length === 0 && <p class="quiet">{w.none}</p>}
       <ul class="disks">{all?.map((s) => <SnapshotItem key={s.id} i={i} s={s} />)}</ul>
       <ErrorMessage of={failure} />
     </Part>
   );
+}
+
+/** Offers the disks that a failover has left on the instance's old host. */
+export function KeptDisks({ i }: { i: Instance }): VNode | null {
+  const ids = i.volumes.map((v) => v.id);
+  const load = async () => (ids.length === 0 ? [] : listVolumes(i.region, filtered({ "tag:mica:kept-from": ids, status: "available" })));
+  const [kept = []] = useLoaded(load, [ids.join(), useCloud().rest], { keep: true });
+  if (kept.length === 0) return null;
+
+  return <div class="notice safer"><span>{w.keptDisks}</span><FormButton label={w.failBack} form={() => failbackForm(i)} /></div>;
 }
 
 /** Shows this user's rollbacks and clones of an instance, also those that began in a tab that is now closed. */

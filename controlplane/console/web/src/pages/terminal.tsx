@@ -49,20 +49,26 @@ export function GuestHead({ id, tab, state, children }: { id: string; tab: "seri
   return <header ref={head}>{way(`/instances/${id}/console`, w.serial, tab === "serial")}{way(`/instances/${id}/screen`, pageWords.screen.title, tab === "screen")}<span class="state" role="status">{state}</span><span class="push row">{children}</span></header>;
 }
 
-/** xterm.js writes its styles into style elements, which the CSP blocks. This converts them to the page's own style sheets. */
+/** Returns an element whose text becomes a style sheet of the page. Even an empty style element would violate the CSP. */
+function styleElement(page: Document): HTMLElement {
+  const sheet = new CSSStyleSheet();
+  page.adoptedStyleSheets = [...page.adoptedStyleSheets, sheet];
+  return Object.defineProperty(page.createElement("template"), "textContent", { set: (text: string) => sheet.replaceSync(text) });
+}
+
+// xterm.js gives a character its 24-bit colour with the attribute `style`, in spans that it creates with the global document.
+// The CSP allows only the property.
+HTMLSpanElement.prototype.setAttribute = function (this: HTMLSpanElement, name, value): void {
+  if (name === "style") this.style.cssText = value;
+  else Element.prototype.setAttribute.call(this, name, value);
+};
+
+/** Returns the document for xterm.js, whose inline styles the CSP would block. */
 function styled(page: Document): Document {
   return new Proxy(page, {
     get(target, name): unknown {
-      if (name === "createElement")
-        return (tag: string) => {
-          const e = target.createElement(tag);
-          if (tag === "style") {
-            const sheet = new CSSStyleSheet();
-            page.adoptedStyleSheets = [...page.adoptedStyleSheets, sheet];
-            Object.defineProperty(e, "textContent", { set: (text: string) => sheet.replaceSync(text) });
-          }
-          return e;
-        };
+      if (name === "createElement") return (tag: string) => (tag === "style" ? styleElement(target) : target.createElement(tag));
+
       const value: unknown = Reflect.get(target, name, target);
       return typeof value === "function" ? (value as (...args: unknown[]) => unknown).bind(target) : value;
     },

@@ -5,7 +5,7 @@ import { messageOf, requests } from "../data/api.ts";
 import { cloud } from "../data/cloud.ts";
 import { useLoaded } from "../data/hooks.ts";
 import { words } from "../words.ts";
-import { draftKey, forgetDrafts, keepDraft, takeDraft, type Entered } from "./form-draft.ts";
+import { draftKey, firstStep, forgetDrafts, keepDraft, takeDraft, type Entered, type Step } from "./form-draft.ts";
 import { FormInput } from "./form-fields.tsx";
 import { Values, choicesOf, initialValue, onOpenForm, openForm, type Form, type FormField, type Value, type Work } from "./form.ts";
 import { Loading } from "./layout.tsx";
@@ -75,8 +75,17 @@ function usePreview(form: Form, fields: readonly FormField[], values: Values): [
   return [<div class="preview" role="status">{ready ? answer.content : <Loading />}</div>, ready];
 }
 
+interface Props {
+  readonly form: Form;
+  /** The first step, if the user has come to this form by Next or Back. */
+  readonly first: Step | undefined;
+  /** Receives the form's input, for the form that follows it. */
+  readonly latest: { current: Step | undefined };
+  readonly close: () => void;
+}
+
 /** Stays open if the action fails, and shows the error. */
-function FormDialog({ form, close }: { form: Form; close: () => void }): VNode {
+function FormDialog({ form, first, latest, close }: Props): VNode {
   const [key] = useState(() => draftKey(form, location.pathname));
   const [draft, setDraft] = useState(() => takeDraft(key));
   const [entered, setEntered] = useState<Entered>(draft ?? {});
@@ -87,9 +96,14 @@ function FormDialog({ form, close }: { form: Form; close: () => void }): VNode {
   const [fields, values] = shownFields(form, entered);
   const [preview, previewed] = usePreview(form, fields, values);
 
+  const current = { key, form, entered };
+  latest.current = current;
+
   // Escape and Back are easily pressed by mistake, so they keep the typed text. Cancel discards it.
   const leave = (): void => {
-    keepDraft(key, form, entered);
+    for (const kept of [current, firstStep(first, current)]) {
+      if (kept !== undefined) keepDraft(kept.key, kept.form, kept.entered);
+    }
     close();
   };
   useLayoutEffect(() => { // Back closes the dialog, unless it is working or shows a result that is available only once
@@ -156,11 +170,17 @@ function FormDialog({ form, close }: { form: Form; close: () => void }): VNode {
 
 /** Shows the form that was opened last. The console has one of these. */
 export function OpenForm(): VNode | null {
-  const [open, setOpen] = useState<{ form: Form; key: number; opener: Element | null } | null>(null);
+  const [open, setOpen] = useState<{ form: Form; first: Step | undefined; key: number; opener: Element | null } | null>(null);
   const opened = useRef(0);
-  onOpenForm((form) => setOpen({ form, key: ++opened.current, opener: document.activeElement }));
+  const latest = useRef<Step | undefined>(undefined);
+  onOpenForm((form) => {
+    const before = open === null ? undefined : latest.current;
+    const isStep = before !== undefined && (form.back ?? before.form.back) !== undefined;
+    setOpen({ form, first: isStep ? firstStep(open?.first, before) : undefined, key: ++opened.current, opener: document.activeElement });
+  });
   useEffect(() => () => (open?.opener instanceof HTMLElement ? open.opener.focus() : undefined), [open]);
   useEffect(() => forgetDrafts, []); // this component ends with the session
   // A form can open the next form before it ends, so it closes only itself.
-  return open === null ? null : <FormDialog key={open.key} form={open.form} close={() => setOpen((now) => (now === open ? null : now))} />;
+  const close = (): void => setOpen((now) => (now === open ? null : now));
+  return open === null ? null : <FormDialog key={open.key} form={open.form} first={open.first} latest={latest} close={close} />;
 }

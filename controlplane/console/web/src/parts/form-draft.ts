@@ -18,6 +18,21 @@ export function keepDraft(key: string, form: Form, entered: Entered): void {
   drafts.set(key, Object.fromEntries(["region", ...fields.map((f) => f.name)].map((name) => [name, entered[name]])));
 }
 
+/** A form that is open, and what has been entered in it. */
+export interface Step { readonly key: string; readonly form: Form; readonly entered: Entered }
+
+/**
+ * Returns the draft of the first step of a form with several steps. `first` is undefined during the first visit of that step.
+ * The Back button opens it as a new form, whose initial values are the earlier input.
+ */
+export function firstStep(first: Step | undefined, current: Step): Step | undefined {
+  if (current.form.back !== undefined) return first;
+  if (first === undefined) return current;
+
+  const initial = Object.fromEntries((current.form.fields ?? []).map((f) => [f.name, initialValue(f)]));
+  return { ...first, entered: { ...first.entered, ...initial, ...current.entered } };
+}
+
 /** Returns a form's draft, and forgets it. */
 export function takeDraft(key: string): Entered | undefined {
   const draft = drafts.get(key);

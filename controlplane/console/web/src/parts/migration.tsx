@@ -7,6 +7,7 @@ import { useLoaded } from "../data/hooks.ts";
 import { isCanceled } from "../data/job-state.ts";
 import type { AccountJob } from "../data/jobs.ts";
 import type { AnyAccountJob } from "../data/types.gen.ts";
+import { since } from "../words.ts";
 import { migrateWords as w } from "../words/fleet-actions.ts";
 import { ErrorMessage, useWork } from "./parts.tsx";
 
@@ -55,7 +56,8 @@ export function MigrationNotice({ i }: { i: Subject }): VNode | null {
   }
 
   const failed = job.state === "failed" && !isCanceled(job.error);
-  const age = Date.now() - Date.parse(job.ended ?? job.created);
+  const ended = new Date(job.ended ?? job.created);
+  const age = Date.now() - ended.getTime();
   if (age > (failed ? failureShown : successShown) || localStorage.getItem(dismissedKey(i.id)) === job.id) return null;
 
   const dismiss = (): void => {
@@ -64,7 +66,7 @@ export function MigrationNotice({ i }: { i: Subject }): VNode | null {
   };
   return (
     <div class={failed ? "notice bad safer" : "notice safer"} role={failed ? "alert" : "status"}>
-      <span class="reason">{failed ? w.failed(job.error ?? "") : job.state === "failed" ? w.canceled : w.done(to)}</span>
+      <span class="reason">{failed ? w.failed(job.error ?? "") : job.state === "failed" ? w.canceled : w.done(to, since(ended))}</span>
       <button class="btn plain small" onClick={dismiss}>{w.dismiss}</button>
     </div>
   );

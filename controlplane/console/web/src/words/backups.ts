@@ -64,7 +64,7 @@ export const backupWords = {
   verified: (id: string, bytes: number) => `${id} is intact. ${mebibytes(bytes)} were read.`,
   history: "History",
   noBackups: "No backups yet.",
-  columns: { begun: "Started", state: "State", volumes: "Volumes", images: "Images", buckets: "Buckets", stored: "Stored", verified: "Verified" },
+  columns: { begun: "Started", state: "State", volumes: "Volumes", images: "Imported images", buckets: "Buckets", stored: "Stored", verified: "Oldest check" },
   restore: "Restore",
   contents: "Instances and volumes",
   contentsOf: (id: string) => `Restore from ${id}`,
@@ -84,7 +84,15 @@ export const backupWords = {
     `The data of ${name} in the account ${account} will be replaced with the data in this backup. ` +
     (kind === "file system"
       ? "Unmount it first. The current data becomes a new file system."
-      : "An instance that uses it must be stopped. The current data is first saved in a snapshot."),
+      : "The current data is first saved in a snapshot. An instance that runs with it is stopped, and started again afterwards."),
+  restoreInstance: (name: string) => `Restore ${name} from a backup`,
+  restoreNow: "Restore",
+  backup: "Backup",
+  how: "Method",
+  noneOfInstance: "No backup has this instance. You can turn backups on, or make one now, under Backups.",
+  stopping: "Stopping the instance.",
+  stopReason: "It is being restored from a backup.",
+  stoppedInstance: (id: string) => `${id}, which is stopped`,
   restoring: "Checking the backup and restoring. This can take a long time for large volumes.",
   copied: (copy: string, original: string) => `${copy} is a copy of ${original}.`,
   replaced: (volume: string, snapshot: string | undefined) => `${volume} was restored.${snapshot === undefined ? "" : ` Its previous data is in ${snapshot}.`}`,

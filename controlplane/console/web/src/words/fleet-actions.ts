@@ -24,7 +24,7 @@ export const migrateWords = {
   live: (from: string, to: string) => `The instance moves from ${from} to ${to} while it runs. Its connections stay open.`,
   stopped: (volumes: number, from: string, to: string) => `The instance stays stopped. Mica moves ${plural(volumes, "volume")} from ${from} to ${to}.`,
   running: (to: string) => (to === "" ? "The operator is migrating this instance." : `Migrating to ${to}.`),
-  done: (to: string) => (to === "" ? "The operator migrated this instance." : `Migrated to ${to}.`),
+  done: (to: string, age: string) => (to === "" ? `The operator migrated this instance ${age} ago.` : `Migrated to ${to} ${age} ago.`),
   failed: (cause: string) => `The migration failed: ${cause}`,
   canceled: "The migration was canceled.",
   cancel: "Cancel migration",

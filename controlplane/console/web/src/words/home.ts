@@ -34,7 +34,7 @@ export const homeWords = {
   moreHosts: (n: number) => `${plural(n, "more host")}`,
   noHosts: "No host has joined yet.",
   downFor: (time: string) => `down for ${time}`,
-  guests: (n: number) => plural(n, "instance"),
+  guests: (n: number) => `${count(n)} running`,
   unprotected: (n: number) => `${count(n)} without a copy`,
   load: "Load of the hosts",
 
@@ -62,8 +62,8 @@ export const homeWords = {
 } as const;
 
 /** Splits an amount of MiB into a short number and its unit. */
-export function amountOf(mib: number, unitOf = mib): [number: string, unit: string] {
-  const [divisor, unit] = unitOf >= 1 << 20 ? [1 << 20, "TiB"] : [1 << 10, "GiB"];
+export function amountOf(mib: number): [number: string, unit: string] {
+  const [divisor, unit] = mib >= 1 << 20 ? [1 << 20, "TiB"] : [1 << 10, "GiB"];
   const value = mib / divisor;
   return [count(Number(value.toFixed(value < 10 ? 1 : 0))), unit];
 }

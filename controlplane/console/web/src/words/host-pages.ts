@@ -87,6 +87,7 @@ export const hostFormWords = {
   approveHost: (host: string) => `Approve ${host}`,
   approves: (change: string) => `Mica accepts what the host now reports: ${change}`,
 
+  notRetired: "The host is still in use. Retire it first.",
   retire: "Retire",
   retireHost: (host: string) => `Retire ${host}`,
   retires: "Mica drains the host, and then moves its stopped instances, volumes and snapshots to other hosts. Uncordon stops that.",

@@ -10,6 +10,8 @@ export const instancePageWords = {
     overview: "Overview", console: "Console", metrics: "Metrics", storage: "Storage", network: "Network", snapshots: "Snapshots",
     activity: "Activity", hood: "Under the hood",
   },
+  lastMigration: "Last migration",
+  restarted: (why: string) => `Mica restarted the instance, because ${why}.`,
   tiles: {
     cpu: "CPU",
     memory: "Memory",
@@ -23,7 +25,7 @@ export const instancePageWords = {
   facts: {
     id: "ID", image: "Image", zone: "Zone", vpc: "VPC", subnet: "Subnet", groups: "Security groups", key: "Key pair", stack: "Stack",
     group: "Scaling group", launched: "Launch time", public: "Public address", private: "Private address", ipv6: "IPv6 address",
-    imageGone: "deleted, or no longer shared",
+    imageGone: "no longer available; the instance does not need it",
   },
   connect: "Connect",
   ports: "Open ports",

@@ -79,9 +79,12 @@ export const snapshotWords = {
     `The snapshot “${name}” of ${instance} will be deleted. The instance and its other snapshots are not affected. This cannot be undone.`,
   rollBack: "Roll back",
   unfinished: "A rollback of this instance has not finished. Unless it is still running elsewhere, roll back again to finish it.",
+  failBack: "Return to the kept disks",
+  keptDisks: "This instance has failed over. Its other disks, with the writes that it lacks now, are kept until you delete them.",
+  fromBackup: "Restore from a backup",
   clone: "Clone",
   cloneInstance: "Clone instance",
-  cloneText: (instance: string) => `Launches a copy of ${instance} with the same type, subnet, key pair, role, user data and firewall rules. ` +
+  cloneText: (instance: string) => `Launches a copy of ${instance} with the same type, subnet, key pair, role, user data, protection and firewall rules. ` +
     "The copy gets its own addresses. If the image has cloud-init, it creates new SSH host keys and runs the user data again.",
   from: "Copy the volumes from",
   now: "The current state",

@@ -1,1 +1,0 @@
-import{a,b,c,d,e}from"/console/part-KF67R5CE.js";import"/console/part-INIHHOBJ.js";import"/console/part-H7QFCTRO.js";import"/console/part-IBKNAOD4.js";import"/console/part-J7HZYZOC.js";import"/console/part-NM63CVAB.js";import"/console/part-63KWJ56E.js";export{d as cloneForm,e as imageForm,c as rollbackForm,a as showProgress,b as snapshotForm};
