@@ -157,6 +157,9 @@ func capacityOf(h *HostView, policy scheduler.Policy) Capacity {
 	}
 
 	for _, pool := range h.Pools {
+		if pool.SharesDisk {
+			continue
+		}
 		c.DiskMiB += pool.DiskMiB
 		c.UsedDiskMiB += pool.DiskMiB - pool.FreeMiB
 	}

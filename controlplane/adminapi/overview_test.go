@@ -4,6 +4,7 @@ import (
 	"net/http/httptest"
 	"testing"
 
+	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/monitor/problem"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -62,5 +63,15 @@ func TestSharedStorageCountsOnce(t *testing.T) {
 
 	if got := total.result(); got.DiskMiB != 300 || got.UsedDiskMiB != 30 || *got.CPUPercent != 40 {
 		t.Errorf("the sum is %+v with %v%% CPU", got, *got.CPUPercent)
+	}
+}
+
+func TestPoolsOnOneFileSystemCountOnce(t *testing.T) {
+	var h HostView
+	h.DiskMiB, h.FreeMiB = 100, 90
+	h.Pools = []model.StoragePool{{DiskMiB: 100, FreeMiB: 90, SharesDisk: true}, {DiskMiB: 500, FreeMiB: 300}}
+
+	if got := capacityOf(&h, scheduler.Policy{}); got.DiskMiB != 600 || got.UsedDiskMiB != 210 {
+		t.Errorf("the host uses %d of %d MiB, want 210 of 600", got.UsedDiskMiB, got.DiskMiB)
 	}
 }

@@ -96,10 +96,13 @@ func (a *Agent) addStorageStatus(s *agentpb.HostStatus) {
 		s.DiskMib, s.FreeMib, s.GrowthMib = size, free, growth[imagestore.DefaultPool]
 	}
 
+	measured := []string{a.cfg.Images.Dir()}
 	for _, p := range pools {
 		status := &agentpb.Pool{Name: p.Name, Path: p.Dir, Types: p.Types, GrowthMib: growth[p.Name]}
 		if p.Err == nil {
 			status.DiskMib, status.FreeMib, p.Err = diskSpace(p.Dir)
+			status.SharesDisk = slices.ContainsFunc(measured, func(dir string) bool { return sameFileSystem(dir, p.Dir) })
+			measured = append(measured, p.Dir)
 		}
 		if p.Err == nil && isReadOnly(p.Dir) {
 			p.Err = fmt.Errorf("the file system of the pool %s is read-only; check its disk", p.Name)

@@ -6148,7 +6148,8 @@ type Pool struct {
 	DiskMib       int64                  `protobuf:"varint,4,opt,name=disk_mib,json=diskMib,proto3" json:"disk_mib,omitempty"`
 	FreeMib       int64                  `protobuf:"varint,5,opt,name=free_mib,json=freeMib,proto3" json:"free_mib,omitempty"`
 	GrowthMib     int64                  `protobuf:"varint,6,opt,name=growth_mib,json=growthMib,proto3" json:"growth_mib,omitempty"`
-	Problem       string                 `protobuf:"bytes,7,opt,name=problem,proto3" json:"problem,omitempty"` // why it cannot be used
+	Problem       string                 `protobuf:"bytes,7,opt,name=problem,proto3" json:"problem,omitempty"`                          // why it cannot be used
+	SharesDisk    bool                   `protobuf:"varint,8,opt,name=shares_disk,json=sharesDisk,proto3" json:"shares_disk,omitempty"` // the default pool or an earlier pool is on the same file system
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -6230,6 +6231,13 @@ func (x *Pool) GetProblem() string {
 		return x.Problem
 	}
 	return ""
+}
+
+func (x *Pool) GetSharesDisk() bool {
+	if x != nil {
+		return x.SharesDisk
+	}
+	return false
 }
 
 // Drive is a physical disk, as smartmontools sees it.
@@ -18105,7 +18113,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x06number\x18\x01 \x01(\x03R\x06number\x12\x18\n" +
 	"\apercent\x18\x02 \x01(\x05R\apercent\x12\x18\n" +
 	"\aarrived\x18\x03 \x01(\bR\aarrived\x12\x18\n" +
-	"\afailure\x18\x04 \x01(\tR\afailure\"\xb3\x01\n" +
+	"\afailure\x18\x04 \x01(\tR\afailure\"\xd4\x01\n" +
 	"\x04Pool\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04path\x18\x02 \x01(\tR\x04path\x12\x14\n" +
@@ -18114,7 +18122,9 @@ const file_agent_proto_rawDesc = "" +
 	"\bfree_mib\x18\x05 \x01(\x03R\afreeMib\x12\x1d\n" +
 	"\n" +
 	"growth_mib\x18\x06 \x01(\x03R\tgrowthMib\x12\x18\n" +
-	"\aproblem\x18\a \x01(\tR\aproblem\"}\n" +
+	"\aproblem\x18\a \x01(\tR\aproblem\x12\x1f\n" +
+	"\vshares_disk\x18\b \x01(\bR\n" +
+	"sharesDisk\"}\n" +
 	"\x05Drive\x12\x16\n" +
 	"\x06device\x18\x01 \x01(\tR\x06device\x12\x14\n" +
 	"\x05model\x18\x02 \x01(\tR\x05model\x12\x16\n" +

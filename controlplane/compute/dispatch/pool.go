@@ -25,6 +25,7 @@ func fromPools(in []*agentpb.Pool) (out []model.StoragePool) {
 	for _, p := range in {
 		out = append(out, model.StoragePool{
 			Name: p.Name, Path: p.Path, Types: p.Types, DiskMiB: int(p.DiskMib), FreeMiB: int(p.FreeMib), GrowthMiB: int(p.GrowthMib), Problem: p.Problem,
+			SharesDisk: p.SharesDisk,
 		})
 	}
 	return out

@@ -121,13 +121,12 @@ func checkIndex(t *rapid.T, v store.View, policy scheduler.Policy) {
 	}
 }
 
-// TestFewHostsAreAllNamed: a small cloud's explanation lists every host. A large cloud's explanation says that it is
-// incomplete.
-func TestFewHostsAreAllNamed(t *testing.T) {
+// TestARefusalCountsAllHosts also covers clouds that are large enough to use the index.
+func TestARefusalCountsAllHosts(t *testing.T) {
 	for n, want := range map[int]string{
 		maxHostsToScan:     "0 of 64 hosts have capacity: 32 in other zones, 32 with insufficient memory",
 		maxHostsToScan + 1: "0 of 65 hosts have capacity: 32 in other zones, 33 with insufficient memory",
-		1500:               "0 of 1000 examined hosts have capacity: 250 in other zones, 750 with insufficient memory",
+		1500:               "0 of 1500 hosts have capacity: 750 in other zones, 750 with insufficient memory",
 	} {
 		v := View(fleet(t, n, scheduler.Policy{}).Stale(), "r", scheduler.Policy{})
 		_, e := scheduler.Place(v, scheduler.Request{Zones: []string{"ra"}, Arch: "x86_64", VCPUs: 1, MemoryMiB: 1 << 20, Min: 1, Max: 1})

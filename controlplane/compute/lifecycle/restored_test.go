@@ -43,9 +43,11 @@ func TestARestoredVolumeReturnsToItsInstancesHost(t *testing.T) {
 			second.ID, second.Name, second.FreeMiB = "host-2", "second", 100<<10
 
 			v := *store.Volumes.Get(tx, store.Instances.Get(tx, "web").RootVolume)
+			v.Region, v.Zone = first.Region, first.Zone
 			v.Host, v.SnapshotID, v.SizeGiB = "", "snap-1", 1
 			s := &model.Snapshot{Owned: v.Owned, ID: v.SnapshotID, Repository: "backups", State: model.SnapshotCompleted}
 			require.NoError(t, errors.Join(store.Hosts.Put(tx, &first), store.Hosts.Put(tx, &second), store.Snapshots.Put(tx, s)))
+			require.NoError(t, store.Volumes.Put(tx, new(v)))
 
 			require.NoError(t, FetchRestored(tx, &v))
 			if got := store.Volumes.Get(tx, v.ID).Host; got != want {

@@ -19,6 +19,8 @@ type StoragePool struct {
 	// The sizes are as in Host.
 	DiskMiB, FreeMiB, GrowthMiB int
 	Problem                     string // why it cannot be used
+	// SharesDisk says that the default pool or an earlier pool is on the same file system, so a sum must leave its sizes out.
+	SharesDisk bool `since:"25,optional" json:",omitempty"`
 }
 
 // Drive is a host's physical disk, with its SMART health.

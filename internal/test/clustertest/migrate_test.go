@@ -12,9 +12,10 @@ func TestMigrateCommandNamesTheHosts(t *testing.T) {
 	c := Start(t, 1, 0)
 	s := c.Servers[0]
 	c.migratingHost("left", "Haswell")
-	c.prints("new guests get the host's own processor", "host", "show", "left")
 	c.migratingHost("right", "Haswell")
-	c.prints("new guests get Haswell", "host", "show", "left")
+	for _, host := range []string{"left", "right"} {
+		c.prints("new guests get the host's own processor", "host", "show", host)
+	}
 
 	s.MustCLI("host", "cordon", "right")
 	id := c.launch()

@@ -98,7 +98,8 @@ func (o *importer) openFile(file string) (source, error) {
 	case extension == ".vmx":
 		return &v2vSource{importer: o, input: []string{"-i", "vmx"}}, nil
 	case !stat.IsDir() && extension != ".ovf" && extension != ".tar" && !strings.Contains(name+".", ".ova."):
-		return nil, fmt.Errorf("%s is not an .xml, .conf, .ova, .ovf or .vmx file; `mica image upload` makes a private image of a single disk", file)
+		return nil, fmt.Errorf("%s is not an .xml, .conf, .ova, .ovf or .vmx file; "+
+			"to make a private image of a single disk, use `mica image upload`, or AMIs in the console", file)
 	case o.v2v:
 		return &v2vSource{importer: o, input: []string{"-i", "ova"}}, nil
 	}

@@ -8,7 +8,7 @@ export const guestMemoryMiB = (h: Host): number => h.MemoryMiB - (h.CephMiB ?? 0
 
 /** The size and the used space of all pools of a host. */
 export function diskOf(h: Host): { readonly size: number; readonly used: number } {
-  const others = (h.Pools ?? []).filter((pool) => pool.Name !== "default");
+  const others = (h.Pools ?? []).filter((pool) => pool.Name !== "default" && pool.SharesDisk !== true);
   const pools = [h, ...others];
   const size = pools.reduce((sum, pool) => sum + pool.DiskMiB, 0);
   const free = pools.reduce((sum, pool) => sum + pool.FreeMiB, 0);

@@ -69,6 +69,7 @@ export interface Host {
     readonly "FreeMiB": number;
     readonly "GrowthMiB": number;
     readonly "Problem": string;
+    readonly "SharesDisk"?: boolean;
   }>;
   readonly "Drives"?: ReadonlyArray<{
     readonly "Device": string;
@@ -262,6 +263,7 @@ export interface HostDetail {
     readonly "FreeMiB": number;
     readonly "GrowthMiB": number;
     readonly "Problem": string;
+    readonly "SharesDisk"?: boolean;
   }>;
   readonly "Drives"?: ReadonlyArray<{
     readonly "Device": string;
@@ -1449,6 +1451,7 @@ export interface InstanceExplanation {
       readonly "FreeMiB": number;
       readonly "GrowthMiB": number;
       readonly "Problem": string;
+      readonly "SharesDisk"?: boolean;
     }>;
     readonly "Drives"?: ReadonlyArray<{
       readonly "Device": string;

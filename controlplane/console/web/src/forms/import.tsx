@@ -75,7 +75,7 @@ export function importForm({ source, machines }: Listing, initial: readonly stri
     preview: async (v) => {
       const plan = await json<ImportPlan>("operator/imports/plan", "POST", request(v));
       if (plan.obstacle !== undefined) throw new Error(withLabels(plan.obstacle, { "--new-macs": w.newMACs }));
-      return <pre class="transcript">{plan.text.trimEnd()}</pre>;
+      return <pre class="transcript">{w.planText(plan.text)}</pre>;
     },
     run: (v) => json("operator/imports", "POST", request(v)),
   };

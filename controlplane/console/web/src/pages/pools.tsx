@@ -22,7 +22,7 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a +
 
 function Capacity({ hosts, volumes, moving }: { hosts: readonly Host[]; volumes: number | undefined; moving: number }): VNode {
   // Hosts that share storage all report its size as that of their default pool.
-  const usable = poolsOf(hosts).filter(({ h, p }) => h.Up && p.Problem === "");
+  const usable = poolsOf(hosts).filter(({ h, p }) => h.Up && p.Problem === "" && p.SharesDisk !== true);
   const pools = [...new Map(usable.map(({ h, p }) => [p.Path === "" ? h.Storage || h.ID : `${h.ID}/${p.Name}`, p])).values()];
   const size = sum(pools.map((p) => p.DiskMiB));
   const free = sum(pools.map((p) => p.FreeMiB));

@@ -19,6 +19,8 @@ export const importWords = {
     file: "File on this server",
     mine: "File on my computer, with a command",
   },
+  /** The plan is the output of `mica import --dry-run`, and names that command's flags. */
+  planText: (output: string) => output.replace(/^This is a dry run.*\n+/m, "").replaceAll(" with --network", " in this form").trimEnd(),
   serverReads: "The server reads the source. Nothing is copied before you have seen the plan.",
   notes: {
     vcenter: needsV2V,
