@@ -7,7 +7,6 @@ import { isSettled } from "../data/instance-actions.ts";
 import { deleteSnapshot, dismissJob, instanceSnapshots, jobsOf, sizeOf } from "../data/instance-snapshots.ts";
 import type { InstanceSnapshot, Job } from "../data/types.gen.ts";
 import { listVolumes } from "../data/volumes.ts";
-import { restoreInstanceForm } from "../forms/backup-restore.tsx";
 import { cloneForm, failbackForm, rollbackForm, snapshotForm } from "../forms/snapshots.tsx";
 import { FormButton } from "../parts/form-button.tsx";
 import { confirm, openForm } from "../parts/form.ts";
@@ -46,9 +45,10 @@ function SnapshotItem({ i, s }: { i: Instance; s: InstanceSnapshot }): VNode {
 export function Snapshots({ i }: { i: Instance }): VNode {
   const c = useCloud();
   const [all, failure] = useLoaded(() => instanceSnapshots(i.region, i.id), [i.id, c.rest], { keep: true });
+  const restoreForm = async () => (await import("../forms/backup-restore.tsx")).restoreInstanceForm(i);
   const buttons = (
     <span class="push row">
-      {c.session?.operator === true && <FormButton label={w.fromBackup} form={() => restoreInstanceForm(i)} />}
+      {c.session?.operator === true && <FormButton label={w.fromBackup} form={restoreForm} />}
       <FormButton label={w.snapshot} form={() => snapshotForm(i)} />
     </span>
   );
