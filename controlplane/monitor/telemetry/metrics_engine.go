@@ -75,7 +75,7 @@ func (e *metricsEngine) handle(ctx context.Context, q *request) (r reply, err er
 // suspect marks a search's error as a sign of damage, unless the search only hit a limit. VictoriaMetrics reports some
 // damage with errors and some with panics.
 func suspect(ctx context.Context, err error) error {
-	if err == nil || ctx.Err() != nil || errors.Is(err, metric.ErrQuery) || errors.Is(err, storage.ErrDeadlineExceeded) ||
+	if err == nil || ctx.Err() != nil || errors.Is(err, metric.ErrQuery) ||
 		strings.Contains(err.Error(), "the number of matching timeseries exceeds") {
 		return err
 	}
@@ -89,7 +89,7 @@ func (e *metricsEngine) list(ctx context.Context, label, value string, from, to 
 		return nil, err
 	}
 	e.flushing.RLock()
-	found, err := e.db.SearchMetricNames(nil, filter, storage.TimeRange{MinTimestamp: from, MaxTimestamp: to}, maxSeries, deadline(ctx))
+	found, err := e.db.SearchMetricNames(ctx, nil, filter, storage.TimeRange{MinTimestamp: from, MaxTimestamp: to}, maxSeries)
 	e.flushing.RUnlock()
 	if err != nil {
 		return nil, err

@@ -49,7 +49,7 @@ func (m *Metrics) Sweep(ctx context.Context) error {
 
 func (e *metricsEngine) scopes(ctx context.Context, to int64) ([]string, error) {
 	e.flush()
-	return e.db.SearchLabelValues(nil, labelScope, nil, storage.TimeRange{MaxTimestamp: to}, maxSeries, maxSeries, deadline(ctx))
+	return e.db.SearchLabelValues(ctx, nil, labelScope, nil, storage.TimeRange{MaxTimestamp: to}, maxSeries, maxSeries)
 }
 
 // erase deletes a scope's samples before from. The engine can only delete whole series, so the samples in [from, to) are
@@ -66,7 +66,9 @@ func (e *metricsEngine) erase(ctx context.Context, scope string, from, to int64)
 	if err != nil || len(doomed) == 0 {
 		return err
 	}
-	if _, err := e.db.DeleteSeries(nil, doomed, maxSeries); err != nil {
+
+	// A deletion that is cancelled halfway would lose the samples that must be written again.
+	if _, err := e.db.DeleteSeries(context.WithoutCancel(ctx), nil, doomed, maxSeries); err != nil {
 		return err
 	}
 	e.db.AddRows(rows(kept), 64)

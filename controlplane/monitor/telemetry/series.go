@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math"
 	"slices"
 	"strings"
 	"time"
@@ -97,14 +96,6 @@ func named(names []string) (filters []*storage.TagFilters, _ error) {
 	return filters, nil
 }
 
-// deadline returns the deadline of ctx in the engine's form.
-func deadline(ctx context.Context) uint64 {
-	if at, ok := ctx.Deadline(); ok {
-		return uint64(at.Unix())
-	}
-	return math.MaxUint64
-}
-
 // row is one field of a sample.
 type row struct {
 	at    int64
@@ -130,10 +121,10 @@ func (e *metricsEngine) scan(ctx context.Context, names []string, from, to int64
 	)
 	during := storage.TimeRange{MinTimestamp: from, MaxTimestamp: to - 1}
 	e.flushing.RLock()
-	q.Init(nil, e.db, filter, during, maxSeries, deadline(ctx))
+	q.Init(ctx, nil, e.db, filter, during, maxSeries)
 	e.flushing.RUnlock()
 	defer q.MustClose()
-	for q.NextMetricBlock() {
+	for q.NextMetricBlock(ctx) {
 		q.MetricBlockRef.BlockRef.MustReadBlock(&block)
 		if err := errors.Join(ctx.Err(), labels.Unmarshal(q.MetricBlockRef.MetricName), block.UnmarshalData()); err != nil {
 			return err

@@ -68,7 +68,7 @@ func derive(secret, salt []byte, purpose string) []byte {
 
 func config(secret, salt []byte) sio.Config {
 	return sio.Config{
-		MinVersion: sio.Version20, MaxVersion: sio.Version20, CipherSuites: []byte{sio.AES_256_GCM}, Key: derive(secret, salt, "data"),
+		MinVersion: sio.Version20, MaxVersion: sio.Version20, CipherSuites: []byte{sio.AES_GCM}, Key: derive(secret, salt, "data"),
 	}
 }
 

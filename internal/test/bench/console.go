@@ -3,13 +3,12 @@ package main
 import (
 	"context"
 	"fmt"
-	"os"
 	"os/exec"
 	"time"
 
-	"github.com/chromedp/cdproto/page"
-	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
+
+	"github.com/micacloud/mica/internal/test/browserkit"
 )
 
 // watchRows runs before the console's script. It notes the time of the first frame that has a row under the columns
@@ -52,25 +51,15 @@ func firstRows(ctx context.Context, _ bool) (ours, baseline float64, err error) 
 
 // withConsole runs fn with a browser in which the operator has signed in. The script watch runs before each page's own.
 func (c *cloud) withConsole(ctx context.Context, watch string, fn func(browser context.Context) error) error {
-	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath("chromium"), chromedp.WindowSize(1440, 900),
-		chromedp.Flag("disable-quic", true), chromedp.Flag("disable-component-update", true))
-	if os.Geteuid() == 0 { // Chromium does not start as root otherwise
-		options = append(options, chromedp.NoSandbox)
-	}
-	allocator, end := chromedp.NewExecAllocator(ctx, options...)
-	defer end()
-	browser, leave := chromedp.NewContext(allocator, chromedp.WithErrorf(func(string, ...any) {})) // of events that the library lacks
+	browser, leave := browserkit.NewContext(ctx)
 	defer leave()
 
 	signIn := fmt.Sprintf(`fetch("/console/session", { method: "POST", headers: { "X-Mica-Console": "1" },
 		body: JSON.stringify({ AccessKey: %q, Secret: %q }) }).then((r) => r.ok || Promise.reject(r.status))`, c.signer.AccessKey, c.signer.Secret)
-	err := chromedp.Run(browser,
+	err := chromedp.Do(browser,
 		chromedp.Navigate("http://"+c.address),
-		chromedp.Evaluate(signIn, nil, func(p *runtime.EvaluateParams) *runtime.EvaluateParams { return p.WithAwaitPromise(true) }),
-		chromedp.ActionFunc(func(ctx context.Context) error {
-			_, err := page.AddScriptToEvaluateOnNewDocument(watch).Do(ctx)
-			return err
-		}))
+		browserkit.Execute(signIn, browserkit.AwaitPromise),
+		browserkit.OnEachPage(watch))
 	if err != nil {
 		return fmt.Errorf("sign in to the console: %w", err)
 	}
@@ -85,9 +74,9 @@ func (c *cloud) loadList(browser context.Context, instances int) (time.Duration,
 
 	var milliseconds float64
 	complete := fmt.Sprintf(`document.querySelector(".rows")?.ariaRowCount === "%d" && window.firstRows`, instances+1)
-	err := chromedp.Run(ctx,
+	err := chromedp.Do(ctx,
 		chromedp.Navigate("http://"+c.address+"/instances"),
-		chromedp.Poll(complete, &milliseconds, chromedp.WithPollingInterval(100*time.Millisecond), chromedp.WithPollingTimeout(0)),
+		browserkit.Poll(complete, &milliseconds, chromedp.WithPollingInterval(100*time.Millisecond), chromedp.WithPollingTimeout(0)),
 		chromedp.Navigate("about:blank"), chromedp.Sleep(time.Second))
 	if err != nil {
 		return 0, fmt.Errorf("list %d instances in the console: %w", instances, err)

@@ -12,6 +12,8 @@ import (
 	"time"
 
 	"github.com/chromedp/chromedp"
+
+	"github.com/micacloud/mica/internal/test/browserkit"
 )
 
 // watchHome notes the time of the first frame that has the tiles, the hosts and the number of problems.
@@ -76,9 +78,9 @@ func (c *cloud) loadHome(browser context.Context, instances int) (time.Duration,
 
 	var milliseconds float64
 	const complete = `document.body.innerText.includes("Recent events") && window.firstPage`
-	err := chromedp.Run(ctx,
+	err := chromedp.Do(ctx,
 		chromedp.Navigate("http://"+c.address),
-		chromedp.Poll(complete, &milliseconds, chromedp.WithPollingInterval(100*time.Millisecond), chromedp.WithPollingTimeout(0)),
+		browserkit.Poll(complete, &milliseconds, chromedp.WithPollingInterval(100*time.Millisecond), chromedp.WithPollingTimeout(0)),
 		chromedp.Navigate("about:blank"), chromedp.Sleep(time.Second))
 	if err != nil {
 		return 0, fmt.Errorf("open the first page of a cloud with %d instances: %w", instances, err)

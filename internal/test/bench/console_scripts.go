@@ -8,6 +8,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"github.com/micacloud/mica/internal/test/browserkit"
 	"github.com/micacloud/mica/internal/test/harness"
 )
 
@@ -56,9 +57,9 @@ func (c *cloud) loadedScriptBytes(ctx context.Context, selector string) (size fl
 
 	settled := fmt.Sprintf(`document.querySelector(%q) && performance.now() - window.lastScript > 5000 && window.scriptBytes`, selector)
 	err = c.withConsole(ctx, watchScripts, func(browser context.Context) error {
-		return chromedp.Run(browser,
+		return chromedp.Do(browser,
 			chromedp.Navigate("http://"+c.address),
-			chromedp.Poll(settled, &size, chromedp.WithPollingInterval(100*time.Millisecond), chromedp.WithPollingTimeout(3*time.Minute)))
+			browserkit.Poll(settled, &size, chromedp.WithPollingInterval(100*time.Millisecond), chromedp.WithPollingTimeout(3*time.Minute)))
 	})
 	if err != nil {
 		return 0, fmt.Errorf("load the first page: %w", err)

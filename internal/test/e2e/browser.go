@@ -8,12 +8,11 @@ import (
 	"testing"
 	"time"
 
-	"github.com/chromedp/cdproto/browser"
-	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
+	"github.com/micacloud/mica/internal/test/browserkit"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -36,48 +35,47 @@ func BrowserAt(t testing.TB, address string, keys Keys) *Browser {
 func (m *Mica) Browser() *Browser {
 	m.t.Helper()
 	testkit.NeedProgram(m.t, "chromium")
-	options := append(chromedp.DefaultExecAllocatorOptions[:],
-		chromedp.ExecPath("chromium"), chromedp.WindowSize(1440, 900), chromedp.Flag("disable-quic", true), chromedp.Flag("disable-component-update", true),
-		chromedp.Flag("ignore-certificate-errors", true)) // test servers use their own certificates
-	if os.Geteuid() == 0 { // Chromium does not start as root otherwise
-		options = append(options, chromedp.NoSandbox)
+	ctx, end := browserkit.NewContext(context.Background())
+	m.t.Cleanup(end)
+	if err := chromedp.Do(ctx); err != nil { // the browser lives as long as the context of this first call
+		m.t.Fatal(err)
 	}
-	all, end := chromedp.NewExecAllocator(context.Background(), options...)
-	// Ignores errors about events that the library does not know.
-	ctx, leave := chromedp.NewContext(all, chromedp.WithErrorf(func(string, ...any) {}))
-	m.t.Cleanup(func() { leave(); end() })
+
 	b := &Browser{m: m, ctx: ctx, inspected: map[string]bool{}}
-	chromedp.ListenTarget(ctx, func(event any) {
-		switch e := event.(type) {
-		case *runtime.EventExceptionThrown:
-			b.Trouble = append(b.Trouble, e.ExceptionDetails.Error())
-		case *runtime.EventConsoleAPICalled:
-			if e.Type == runtime.APITypeError {
-				for _, a := range e.Args {
-					b.Trouble = append(b.Trouble, string(a.Value)+a.Description)
-				}
-			}
-		}
-	})
-	if err := chromedp.Run(ctx); err != nil { // the browser lives as long as the context of this first call
+	if err := chromedp.Listen(ctx, b.recordTrouble); err != nil {
 		m.t.Fatal(err)
 	}
 	b.Do(chromedp.Navigate(b.At("/")))
 	return b
 }
 
+// recordTrouble keeps the events that report an error in the page.
+func (b *Browser) recordTrouble(event any) {
+	switch e := event.(type) {
+	case *runtime.EventExceptionThrown:
+		failure := chromedp.ExceptionError{ExceptionDetails: e.ExceptionDetails}
+		b.Trouble = append(b.Trouble, failure.Error())
+	case *runtime.EventConsoleAPICalled:
+		if e.Type == runtime.ConsoleAPICalledTypeError {
+			for _, a := range e.Args {
+				b.Trouble = append(b.Trouble, string(a.Value)+a.Description)
+			}
+		}
+	}
+}
+
 // At is the address of a page.
 func (b *Browser) At(path string) string { return "http://" + b.m.HTTP + path }
 
 // Do carries out actions, each of which waits for what it needs.
-func (b *Browser) Do(actions ...chromedp.Action) {
+func (b *Browser) Do(actions ...browserkit.Step) {
 	b.m.t.Helper()
 	ctx, cancel := context.WithTimeout(b.ctx, time.Minute)
 	defer cancel()
-	err := chromedp.Run(ctx, actions...)
+	err := chromedp.Do(ctx, actions...)
 	// Another test created an interface, which aborted the page load.
 	for err != nil && strings.Contains(err.Error(), "ERR_NETWORK_CHANGED") {
-		err = chromedp.Run(ctx, actions...)
+		err = chromedp.Do(ctx, actions...)
 	}
 	if err != nil {
 		b.m.t.Fatalf("the browser: %v\non the page:\n%s\n%s", err, b.text(), strings.Join(b.Trouble, "\n"))
@@ -87,14 +85,14 @@ func (b *Browser) Do(actions ...chromedp.Action) {
 func (b *Browser) text() (out string) {
 	ctx, cancel := context.WithTimeout(b.ctx, 10*time.Second)
 	defer cancel()
-	_ = chromedp.Run(ctx, chromedp.Evaluate("document.body.innerText", &out)) // only used in another error's message
+	_ = chromedp.Do(ctx, browserkit.Evaluate("document.body.innerText", &out)) // only used in another error's message
 	return out
 }
 
 // Sees waits until the page shows a text.
 func (b *Browser) Sees(text string) {
 	b.m.t.Helper()
-	b.Do(chromedp.Poll(fmt.Sprintf("document.body.innerText.includes(%q)", text), nil, chromedp.WithPollingInterval(50*time.Millisecond), chromedp.WithPollingTimeout(0)))
+	b.Do(chromedp.Poll[chromedp.Void](fmt.Sprintf("document.body.innerText.includes(%q)", text), chromedp.WithPollingInterval(50*time.Millisecond), chromedp.WithPollingTimeout(0)))
 }
 
 // Click clicks a button or link by its text, even if the page moves it meanwhile.
@@ -112,17 +110,17 @@ func (b *Browser) Launch() {
 // click waits for an element with the XPath what that is visible or in a menu, and clicks it.
 func (b *Browser) click(what string) {
 	b.m.t.Helper()
-	b.Do(chromedp.Poll(fmt.Sprintf(`(() => {
+	b.Do(chromedp.Poll[chromedp.Void](fmt.Sprintf(`(() => {
 		const all = document.evaluate(%q, document, null, XPathResult.ORDERED_NODE_SNAPSHOT_TYPE);
 		return `+pressFirst+`(Array.from({ length: all.snapshotLength }, (_, n) => all.snapshotItem(n)));
-	})()`, what), nil, chromedp.WithPollingInterval(50*time.Millisecond), chromedp.WithPollingTimeout(0)))
+	})()`, what), chromedp.WithPollingInterval(50*time.Millisecond), chromedp.WithPollingTimeout(0)))
 }
 
 // Fill types into the field with a label.
 func (b *Browser) Fill(label, text string) {
 	b.m.t.Helper()
 	at := fmt.Sprintf(`//*[@id=//label[normalize-space()=%q]/@for]`, label)
-	b.Do(chromedp.SendKeys(at, text, chromedp.BySearch, chromedp.NodeVisible))
+	b.Do(chromedp.SendKeys(at, text, chromedp.NodeVisible))
 }
 
 // SignIn signs in by the keys of this Mica.
@@ -155,19 +153,18 @@ func (b *Browser) accessible(axe, path string) {
 	for theme, rules := range map[string]string{"light": "{}", "dark": `{runOnly: ["color-contrast"]}`} { // all else is the same in both
 		var found []string
 		b.Do(
-			emulation.SetEmulatedMedia().WithFeatures([]*emulation.MediaFeature{{Name: "prefers-color-scheme", Value: theme}, {Name: "prefers-reduced-motion", Value: "reduce"}}), // colours change at once
-			chromedp.Evaluate("if (!window.axe) {"+axe+"\n}; 0", nil),
-			chromedp.Evaluate(`axe.run(`+rules+`).then(r => r.passes.length === 0 ? ["axe looked at nothing"] : r.violations.map(v => v.id + ": " + v.nodes.map(n => n.target.join(" ") + " " + (n.any[0]?.message ?? "")).slice(0, 3).join("; ")))`, &found,
-				func(p *runtime.EvaluateParams) *runtime.EvaluateParams { return p.WithAwaitPromise(true) }),
+			browserkit.Theme(theme),
+			browserkit.Execute("if (!window.axe) {"+axe+"\n}; 0"),
+			browserkit.Evaluate(`axe.run(`+rules+`).then(r => r.passes.length === 0 ? ["axe looked at nothing"] : r.violations.map(v => v.id + ": " + v.nodes.map(n => n.target.join(" ") + " " + (n.any[0]?.message ?? "")).slice(0, 3).join("; ")))`, &found, browserkit.AwaitPromise),
 		)
 		for _, f := range found {
 			b.m.t.Errorf("%s, %s: %s", path, theme, f)
 		}
 	}
 	var wide string
-	b.Do(emulation.SetDeviceMetricsOverride(390, 844, 1, true), chromedp.Sleep(100*time.Millisecond), chromedp.Evaluate(`document.documentElement.scrollWidth <= 390 &&
+	b.Do(browserkit.Screen(390, 844, 1, true), chromedp.Sleep(100*time.Millisecond), browserkit.Evaluate(`document.documentElement.scrollWidth <= 390 &&
 		[...document.querySelectorAll("dialog[open]")].every(d => d.scrollWidth <= d.clientWidth) ? "" : "elements: " +
-		[...document.querySelectorAll("*")].filter(e => e.getBoundingClientRect().right > 391).slice(0, 5).map(e => e.tagName + "." + e.className).join(" ")`, &wide), emulation.ClearDeviceMetricsOverride())
+		[...document.querySelectorAll("*")].filter(e => e.getBoundingClientRect().right > 391).slice(0, 5).map(e => e.tagName + "." + e.className).join(" ")`, &wide), browserkit.ResetScreen())
 	if wide != "" {
 		b.m.t.Errorf("%s is wider than a phone: %s", path, wide)
 	}
@@ -178,7 +175,7 @@ func (b *Browser) Tab(name string) {
 	b.m.t.Helper()
 	for range 150 {
 		var at string
-		b.Do(chromedp.KeyEvent(kb.Tab), chromedp.Evaluate(`(e => (e.labels?.[0] ?? e).innerText?.trim() || e.getAttribute("aria-label") || "")(document.activeElement)`, &at))
+		b.Do(chromedp.KeyEvent(kb.Tab), browserkit.Evaluate(`(e => (e.labels?.[0] ?? e).innerText?.trim() || e.getAttribute("aria-label") || "")(document.activeElement)`, &at))
 		if at == name || strings.HasPrefix(at, name+"\n") {
 			return
 		}
@@ -196,7 +193,7 @@ func (b *Browser) Keys(text string) {
 func (b *Browser) Saves() string {
 	b.m.t.Helper()
 	dir := b.m.t.TempDir()
-	b.Do(browser.SetDownloadBehavior(browser.SetDownloadBehaviorBehaviorAllow).WithDownloadPath(dir))
+	b.Do(browserkit.SaveDownloads(dir))
 	return dir
 }
 
@@ -209,9 +206,9 @@ func (b *Browser) Shot(file string, width, height int, dark bool) {
 	}
 	var png []byte
 	b.Do(
-		emulation.SetDeviceMetricsOverride(int64(width), int64(height), 1, width < 500),
-		emulation.SetEmulatedMedia().WithFeatures([]*emulation.MediaFeature{{Name: "prefers-color-scheme", Value: theme}, {Name: "prefers-reduced-motion", Value: "reduce"}}), // colours change at once
-		chromedp.Sleep(300*time.Millisecond), chromedp.CaptureScreenshot(&png),
+		browserkit.Screen(int64(width), int64(height), 1, width < 500),
+		browserkit.Theme(theme),
+		chromedp.Sleep(300*time.Millisecond), browserkit.Into(&png, chromedp.CaptureScreenshot()),
 	)
 	if err := os.WriteFile(file, png, 0o644); err != nil {
 		b.m.t.Fatal(err)

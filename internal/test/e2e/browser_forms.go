@@ -10,9 +10,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/chromedp"
 
+	"github.com/micacloud/mica/internal/test/browserkit"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -23,9 +23,9 @@ func (b *Browser) until(what, function string, args ...any) {
 	if err != nil {
 		b.m.t.Fatal(err)
 	}
-	poll := chromedp.Poll(fmt.Sprintf("(%s)(...%s)", function, list), nil, chromedp.WithPollingInterval(50*time.Millisecond), chromedp.WithPollingTimeout(0))
-	b.Do(chromedp.ActionFunc(func(ctx context.Context) error {
-		if err := poll.Do(ctx); err != nil {
+	poll := chromedp.Poll[chromedp.Void](fmt.Sprintf("(%s)(...%s)", function, list), chromedp.WithPollingInterval(50*time.Millisecond), chromedp.WithPollingTimeout(0))
+	b.Do(chromedp.Func(func(ctx context.Context, target *chromedp.Target) error {
+		if _, err := poll(ctx, target); err != nil {
 			return fmt.Errorf("wait for %s: %w", what, err)
 		}
 		return nil
@@ -85,9 +85,9 @@ func (b *Browser) Set(label, value string) {
 		return true;
 	}`, label, value)
 	var upload bool
-	b.Do(chromedp.Evaluate(`document.querySelector("[data-upload]") !== null`, &upload))
+	b.Do(browserkit.Evaluate(`document.querySelector("[data-upload]") !== null`, &upload))
 	if upload {
-		b.Do(chromedp.SetUploadFiles("[data-upload]", []string{value}, chromedp.ByQuery))
+		b.Do(chromedp.SetUploadFiles(chromedp.CSS("[data-upload]"), []string{value}))
 	}
 }
 
@@ -101,17 +101,17 @@ func (b *Browser) send(pairs []string) (refusal string) {
 	}
 	b.until("the dialog's fields to be valid", `() => document.querySelector("dialog[open] form").checkValidity()`)
 	b.until("the dialog's preview", `() => document.querySelector("dialog[open] :is(.outcome .main:enabled, .preview > .error)") !== null`)
-	b.Do(chromedp.Evaluate(`document.querySelector("dialog[open] .preview > .error")?.innerText ?? ""`, &refusal))
+	b.Do(browserkit.Evaluate(`document.querySelector("dialog[open] .preview > .error")?.innerText ?? ""`, &refusal))
 	if refusal != "" {
 		return refusal
 	}
 
 	var title string
-	b.Do(chromedp.Evaluate(`document.querySelector("dialog[open]").ariaLabel`, &title))
+	b.Do(browserkit.Evaluate(`document.querySelector("dialog[open]").ariaLabel`, &title))
 	b.Inspect("dialog " + title)
-	b.Do(chromedp.Evaluate(`window.sent = document.querySelector("dialog[open] form"); sent.querySelector(".main").click(); 0`, nil))
+	b.Do(browserkit.Execute(`window.sent = document.querySelector("dialog[open] form"); sent.querySelector(".main").click(); 0`))
 	testkit.Wait(b.m.t, 5*time.Minute, "the dialog "+title+" to finish", func() bool {
-		b.Do(chromedp.Evaluate(`!sent.isConnected ? "done" : sent.querySelector(".main").disabled ? "" : sent.querySelector(".outcome > .error")?.innerText ?? ""`, &refusal))
+		b.Do(browserkit.Evaluate(`!sent.isConnected ? "done" : sent.querySelector(".main").disabled ? "" : sent.querySelector(".outcome > .error")?.innerText ?? ""`, &refusal))
 		return refusal != ""
 	})
 	if refusal == "done" {
@@ -180,6 +180,6 @@ func (b *Browser) saveShots(name string) {
 		b.Shot(file+".dark.png", 1280, 900, true)
 		b.Shot(file+".phone.png", 390, 844, false)
 		b.Shot(file+".light.png", 1280, 900, false)
-		b.Do(emulation.ClearDeviceMetricsOverride())
+		b.Do(browserkit.ResetScreen())
 	}
 }

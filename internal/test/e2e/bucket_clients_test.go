@@ -9,9 +9,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
 
+	"github.com/micacloud/mica/internal/test/browserkit"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
@@ -225,7 +225,7 @@ print(json.dumps({
 	put := func(want string) {
 		t.Helper()
 		var got string
-		b.Do(chromedp.Evaluate("put()", &got, func(p *runtime.EvaluateParams) *runtime.EvaluateParams { return p.WithAwaitPromise(true) }))
+		b.Do(browserkit.Evaluate("put()", &got, browserkit.AwaitPromise))
 		if got != want {
 			t.Errorf("the PUT's result is %q, want %q", got, want)
 		}
@@ -238,7 +238,7 @@ s3.put_bucket_cors(Bucket="browser", CORSConfiguration={"CORSRules": [rule]})`, 
 
 	file := filepath.Join(dir, "my é.txt")
 	require.NoError(t, os.WriteFile(file, []byte("by form"), 0o600))
-	b.Do(chromedp.SetUploadFiles("[type=file]", []string{file}, chromedp.ByQuery), chromedp.Click("button", chromedp.ByQuery))
+	b.Do(chromedp.SetUploadFiles(chromedp.CSS("[type=file]"), []string{file}), chromedp.Click(chromedp.CSS("button")))
 	testkit.Wait(t, patience, "the redirect after the form", func() bool { return len(arrived) > 0 })
 	if key := <-arrived; key != "form/my é.txt" {
 		t.Errorf("the redirect names the key %q", key)

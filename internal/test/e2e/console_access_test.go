@@ -13,6 +13,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"github.com/micacloud/mica/internal/test/browserkit"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -57,7 +58,7 @@ func (o *owner) addMFADevice() (nextCode func() string) {
 	o.Click("Add MFA device…")
 	o.until("the QR code", `() => document.querySelector("dialog[open] img")?.naturalWidth > 0`)
 	var secret string
-	o.Do(chromedp.Text(".mfa-secret", &secret, chromedp.ByQuery))
+	o.Do(browserkit.Into(&secret, chromedp.Text(chromedp.CSS(".mfa-secret"))))
 	seed, err := base32.StdEncoding.DecodeString(strings.ReplaceAll(secret, " ", ""))
 	if err != nil {
 		o.t.Fatalf("the secret %q: %v", secret, err)

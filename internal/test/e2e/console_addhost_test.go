@@ -9,8 +9,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/chromedp/chromedp"
-
+	"github.com/micacloud/mica/internal/test/browserkit"
 	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
@@ -30,7 +29,7 @@ func (o *owner) addHost() {
 	o.Sees("Waiting for the host to join")
 	o.Inspect("add host waiting")
 	var command string
-	o.Do(chromedp.Evaluate(`[...document.querySelectorAll("dialog[open] code")].map((e) => e.textContent).find((c) => c.startsWith("mica agent"))`, &command))
+	o.Do(browserkit.Evaluate(`[...document.querySelectorAll("dialog[open] code")].map((e) => e.textContent).find((c) => c.startsWith("mica agent"))`, &command))
 	o.m.startAgent(strings.Fields(command)[1:]...)
 	o.Sees("second has joined and is up.")
 	o.Inspect("add host joined")

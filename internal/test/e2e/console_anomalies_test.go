@@ -6,7 +6,6 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/chromedp"
 
 	"github.com/micacloud/mica/controlplane/state/consensus"
@@ -15,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/tenancy/billing/ledger"
 	"github.com/micacloud/mica/controlplane/tenancy/billing/report"
 	"github.com/micacloud/mica/internal/crypto/seal"
+	"github.com/micacloud/mica/internal/test/browserkit"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
@@ -71,7 +71,7 @@ iam.attach_user_policy(UserName="student", PolicyArn="arn:aws:iam::aws:policy/Re
 
 func (o *owner) createBandAlarm(webhook string) {
 	id := o.m.Run("--image-id", o.m.ImportTiny(), "--instance-type", "t3.micro")
-	o.Do(emulation.SetTimezoneOverride("Europe/Berlin"), chromedp.Navigate(o.At("/instances/"+id+"/metrics")))
+	o.Do(browserkit.TimeZone("Europe/Berlin"), chromedp.Navigate(o.At("/instances/"+id+"/metrics")))
 	o.Click("Create alarm…")
 	o.Set("Condition", "Unusual values")
 	o.Sees("two weeks of history")

@@ -5,8 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/chromedp/chromedp"
-
+	"github.com/micacloud/mica/internal/test/browserkit"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -76,7 +75,7 @@ func (o *owner) createWindow() (id string) {
 
 	// The refused form has left no window behind, and the defaults patch one instance at a time.
 	var task string
-	o.Do(chromedp.Evaluate(`location.pathname.split("/").at(-1)`, &id))
+	o.Do(browserkit.Evaluate(`location.pathname.split("/").at(-1)`, &id))
 	o.prints("[cron(5 23 ? * SUN *)]", "ssm describe-maintenance-windows", "WindowIdentities[].Schedule")
 	o.m.MustAWS(&task, "ssm", "describe-maintenance-window-tasks", "--window-id", id, "--query", "Tasks[0].WindowTaskId")
 	o.prints("[1 0 map[Operation:[Install] RebootOption:[RebootIfNeeded]]]",

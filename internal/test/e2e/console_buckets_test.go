@@ -15,6 +15,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/internal/test/browserkit"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
@@ -121,7 +122,7 @@ func (o *owner) measureAndEmptyLargeBucket(m *Mica) {
 	o.finishes("2.1 KiB in 2,100 objects")
 
 	// The user clicks Stop while the first page is being deleted.
-	o.Do(chromedp.Evaluate(`{
+	o.Do(browserkit.Execute(`{
 		const real = fetch;
 		window.fetch = (url, init) => {
 			if (url.includes("?delete=")) {
@@ -130,7 +131,7 @@ func (o *owner) measureAndEmptyLargeBucket(m *Mica) {
 			}
 			return real(url, init);
 		};
-	}; 0`, nil))
+	}; 0`))
 	o.Click("Empty bucket…")
 	o.finishes("You stopped the deletion. 1,000 deleted.", "Bucket name", "large")
 	o.Click("Empty bucket…")
@@ -302,7 +303,7 @@ func (o *owner) transferObjects() {
 func (o *owner) shareObject() (link string) {
 	o.ClickInRow("page.html", "Share…")
 	o.Submit()
-	o.Do(chromedp.Text("dialog[open] code", &link, chromedp.ByQuery))
+	o.Do(browserkit.Into(&link, chromedp.Text(chromedp.CSS("dialog[open] code"))))
 	o.Inspect("bucket link")
 	o.Click("Done")
 	var query url.Values

@@ -8,6 +8,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"github.com/micacloud/mica/internal/test/browserkit"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -27,13 +28,13 @@ func TestConsoleEdits(t *testing.T) {
 	b.Fill("Root volume (GiB)", "7")
 	b.Do(chromedp.SendKeys(".same select", "b"))
 	b.Sees("run_instances")
-	b.Do(chromedp.Evaluate(`document.querySelector(".same pre").textContent`, &script))
+	b.Do(browserkit.Evaluate(`document.querySelector(".same pre").textContent`, &script))
 	id := m.Python(strings.Replace(script, "ec2.run_instances", "print(ec2.run_instances", 1) + `["Instances"][0]["InstanceId"])`)
 	b.open("Volumes")
 	b.Sees(name)
 	b.Sees("7 GiB")
 	var over int
-	b.Do(chromedp.EmulateViewport(1440, 900), chromedp.Evaluate(`Math.round(document.querySelector(".table").getBoundingClientRect().right - innerWidth)`, &over))
+	b.Do(chromedp.EmulateViewport(1440, 900), browserkit.Evaluate(`Math.round(document.querySelector(".table").getBoundingClientRect().right - innerWidth)`, &over))
 	if over > 0 {
 		t.Errorf("a long name pushes the table %d pixels off the page", over)
 	}

@@ -7,8 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/chromedp/chromedp"
-
+	"github.com/micacloud/mica/internal/test/browserkit"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
@@ -49,7 +48,7 @@ func TestShownCommandsExist(t *testing.T) {
 func (b *Browser) shownCommand(text string) (command string) {
 	b.m.t.Helper()
 	b.until("a command with "+text, `(text) => document.querySelector("footer code")?.textContent.includes(text)`, text)
-	b.Do(chromedp.Evaluate(`document.querySelector("footer code").textContent.split(/; (?=aws |mica )/).at(-1)`, &command))
+	b.Do(browserkit.Evaluate(`document.querySelector("footer code").textContent.split(/; (?=aws |mica )/).at(-1)`, &command))
 	return command
 }
 

@@ -23,7 +23,7 @@ events.put_targets(Rule="functions", Targets=[{"Id": "chat", "Arn": topic}])
 `)
 
 	b := m.Browser()
-	b.Do(chromedp.ActionFunc(countRequests), chromedp.Reload())
+	b.Do(countRequests, chromedp.Reload())
 	b.SignIn()
 	b.load("/event-rules")
 	b.Sees("cron(0 2 * * ? *)")

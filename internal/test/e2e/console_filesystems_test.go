@@ -18,7 +18,7 @@ func TestConsoleFileSystems(t *testing.T) {
 	o.Sees("5 GiB")
 	o.Inspect("file-systems")
 
-	o.Do(chromedp.SendKeys(`input[type="search"]`, "team\r", chromedp.ByQuery))
+	o.Do(chromedp.SendKeys(chromedp.CSS(`input[type="search"]`), "team\r"))
 	o.Sees("file system")
 	o.Click("<b>team")
 	o.Click("Increase size…")

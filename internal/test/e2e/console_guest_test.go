@@ -12,6 +12,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"github.com/micacloud/mica/internal/test/browserkit"
 	"github.com/micacloud/mica/internal/test/guestimg"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
@@ -90,7 +91,7 @@ func (o *owner) sshCommand(id string) (command string) {
 	o.t.Helper()
 	o.openTab("Overview")
 	o.Sees("@" + o.m.publicAddress(id))
-	o.Do(chromedp.Evaluate(`[...document.querySelectorAll(".cmd code")].map((e) => e.textContent).find((text) => text.includes("ssh "))`, &command))
+	o.Do(browserkit.Evaluate(`[...document.querySelectorAll(".cmd code")].map((e) => e.textContent).find((text) => text.includes("ssh "))`, &command))
 	return command
 }
 

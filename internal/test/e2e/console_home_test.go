@@ -4,10 +4,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
+	"github.com/micacloud/mica/internal/test/browserkit"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -46,19 +46,19 @@ func (o *owner) zoomIntoChart() {
 	o.t.Helper()
 	o.Sees("peak")
 	var at struct{ X, Y float64 }
-	o.Do(chromedp.Evaluate(`{
+	o.Do(browserkit.Evaluate(`{
 		const plot = document.querySelector(".u-over");
 		plot.scrollIntoView({ block: "center" });
 		plot.getBoundingClientRect().toJSON();
 	}`, &at), chromedp.Sleep(100*time.Millisecond))
 
-	left, y := chromedp.ButtonType(input.Left), at.Y+20
-	o.Do(chromedp.MouseEvent(input.MouseMoved, at.X+50, y))
+	left, y := chromedp.MouseOption(chromedp.ButtonLeft), at.Y+20
+	o.Do(chromedp.MouseEvent(chromedp.MouseMoved, at.X+50, y))
 	o.Sees("Drag to zoom")
 	o.Do(
-		chromedp.MouseEvent(input.MousePressed, at.X+50, y, left),
-		chromedp.MouseEvent(input.MouseMoved, at.X+150, y, left),
-		chromedp.MouseEvent(input.MouseReleased, at.X+150, y, left),
+		chromedp.MouseEvent(chromedp.MousePressed, at.X+50, y, left),
+		chromedp.MouseEvent(chromedp.MouseMoved, at.X+150, y, left),
+		chromedp.MouseEvent(chromedp.MouseReleased, at.X+150, y, left),
 	)
 	o.Click("Reset zoom")
 	o.holds(`!document.body.innerText.includes("Reset zoom")`)

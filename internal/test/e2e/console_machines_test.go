@@ -11,6 +11,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/selftest"
+	"github.com/micacloud/mica/internal/test/browserkit"
 	"github.com/micacloud/mica/internal/test/guestimg"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
@@ -38,7 +39,7 @@ func TestConsoleMachineAccessAndSettings(t *testing.T) {
 	for word, page := range map[string]string{
 		"ceph": "/ceph", "proxmox": "/import", "upgrade": "/maintenance/upgrade", "self-test": "/maintenance/self-test", "pool": "/pools", "zfs": "/pools",
 	} {
-		o.Do(chromedp.Navigate(o.At("/find?q="+word)), chromedp.WaitVisible(`#page a[href="`+page+`"]`, chromedp.ByQuery))
+		o.Do(chromedp.Navigate(o.At("/find?q="+word)), chromedp.WaitVisible(chromedp.CSS(`#page a[href="`+page+`"]`)))
 	}
 
 	o.open("Settings")
@@ -77,7 +78,7 @@ func TestConsoleMachineAccessAndSettings(t *testing.T) {
 func TestConsoleConfirmsAnErasure(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	o := linkOwner(t, Start(t, Options{Sim: true}))
-	o.Do(chromedp.Evaluate(`{
+	o.Do(browserkit.Execute(`{
 		const real = fetch;
 		window.accepted = [];
 		window.fetch = async (url, init) => {
@@ -86,7 +87,7 @@ func TestConsoleConfirmsAnErasure(t *testing.T) {
 			if (change.accept) accepted.push(change.new_disk + " " + change.accept);
 			return Response.json({erases: change.new_disk, contents: ["a file system"], digest: "seen"});
 		};
-	}; 0`, nil))
+	}; 0`))
 
 	o.open("Ceph")
 	o.Click("Set up Ceph…")
@@ -218,7 +219,7 @@ func TestConsoleImportsFromProxmox(t *testing.T) {
 	}
 
 	var shown string
-	o.Do(chromedp.Text("dialog[open] .cmd code", &shown, chromedp.ByQuery))
+	o.Do(browserkit.Into(&shown, chromedp.Text(chromedp.CSS("dialog[open] .cmd code"))))
 	p.sh(`printf '%s\n' "$1" >> user.pub`, strings.Split(shown, "'")[1])
 	o.Submit()
 	o.Sees("the machine is running")

@@ -10,6 +10,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"github.com/micacloud/mica/internal/test/browserkit"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -83,10 +84,10 @@ func (o *owner) copiesNoFormula() {
 		"--period", "60", "--evaluation-periods", "1", "--threshold", "1", "--comparison-operator", "GreaterThanThreshold")
 	o.Do(chromedp.Navigate(o.At("/monitoring?alarms=1"))) // a filtered list has the button
 	o.Sees("=1+1")
-	o.Do(chromedp.Evaluate(`navigator.clipboard.writeText = async (text) => { window.copied = text }; 0`, nil))
+	o.Do(browserkit.Execute(`navigator.clipboard.writeText = async (text) => { window.copied = text }; 0`))
 	o.Click("Copy as CSV")
 	var csv string
-	o.Do(chromedp.Evaluate("window.copied", &csv))
+	o.Do(browserkit.Evaluate("window.copied", &csv))
 	if !strings.Contains(csv, `"' =1+1"`) {
 		o.t.Errorf("the CSV is %q", csv)
 	}

@@ -5,8 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/chromedp/chromedp"
-
+	"github.com/micacloud/mica/internal/test/browserkit"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -184,7 +183,7 @@ func (o *owner) balanceInOtherRegion() {
 	o.Sees("far-public-a")
 	o.Click("Delete…")
 	o.holds(`document.activeElement.matches("dialog[open]:has([type=checkbox]) button") && document.activeElement.textContent === "Cancel"`)
-	o.Do(chromedp.Evaluate("history.back()", nil))
+	o.Do(browserkit.Execute("history.back()"))
 	o.holds(`location.pathname === "/scaling/load-balancers" && document.querySelector("dialog") === null`)
 	o.Click("edge")
 	o.Sees("far-public-a")

@@ -17,6 +17,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/backup"
+	"github.com/micacloud/mica/internal/test/browserkit"
 	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
@@ -267,10 +268,10 @@ func TestConsoleOperatorRefusals(t *testing.T) {
 	o.Sees("taken: Not created (")
 	o.Inspect("result some accounts")
 	// A page on plain HTTP has no clipboard API, and copies the selection instead.
-	o.Do(chromedp.Evaluate(`Object.defineProperty(window, "isSecureContext", {value: false});
-		addEventListener("copy", () => { window.copied = document.activeElement.value }); 0`, nil), chromedp.Click("dialog[open] .copy", chromedp.ByQuery))
+	o.Do(browserkit.Execute(`Object.defineProperty(window, "isSecureContext", {value: false});
+		addEventListener("copy", () => { window.copied = document.activeElement.value }); 0`), chromedp.Click(chromedp.CSS("dialog[open] .copy")))
 	o.until("the passwords to be copied", `() => window.copied?.includes('"bob"') === true`)
-	o.Do(chromedp.Evaluate(`document.execCommand = () => false; document.querySelector("dialog[open] .copy").click(); 0`, nil))
+	o.Do(browserkit.Execute(`document.execCommand = () => false; document.querySelector("dialog[open] .copy").click(); 0`))
 	o.Sees("Copy blocked by browser")
 	o.Click("Done")
 	if got := len(askAdmin[[]adminapi.AccountView](o, "/v1/accounts")); got != 4 {
@@ -280,8 +281,8 @@ func TestConsoleOperatorRefusals(t *testing.T) {
 	o.Click("Turn on backups…")
 	o.Refused("is a system directory", "Directory", "/mnt/../etc/mica")
 	// A leader of the previous release has no list of all accounts' instances. Its hosts can still be drained.
-	o.Do(chromedp.Evaluate(`{const real = fetch;
-		window.fetch = async (url, init) => url.includes("operator/fleet") ? new Response("old leader", {status: 404}) : real(url, init)}; 0`, nil))
+	o.Do(browserkit.Execute(`{const real = fetch;
+		window.fetch = async (url, init) => url.includes("operator/fleet") ? new Response("old leader", {status: 404}) : real(url, init)}; 0`))
 	o.open("Hosts")
 	o.Sees("old leader")
 	o.Do(chromedp.WaitVisible("table.hosts"))

@@ -9,6 +9,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"github.com/micacloud/mica/internal/test/browserkit"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
@@ -94,9 +95,9 @@ func (o *owner) restrictUnit(teacher *owner) {
 // putS3 creates a bucket or uploads an empty object through the console's server.
 func (o *owner) putS3(path, status string) {
 	o.t.Helper()
-	o.Do(chromedp.Evaluate(fmt.Sprintf(`window.put = 0;
+	o.Do(browserkit.Execute(fmt.Sprintf(`window.put = 0;
 		fetch("/console/s3/%s?Path=%s", {method: "POST", headers: {"X-Mica-Console": "1", "X-Mica-Method": "PUT"}})
-			.then((r) => put = r.status); 0`, Region, path), nil))
+			.then((r) => put = r.status); 0`, Region, path)))
 	o.holds("put === " + status)
 }
 
@@ -161,7 +162,7 @@ func (o *owner) restrictClass(base string) {
 func (o *owner) asStudent(request, want string) (response string) {
 	o.t.Helper()
 	// The requests are synchronous, so that the page sends nothing during the visit.
-	o.Do(chromedp.Evaluate(fmt.Sprintf(`{
+	o.Do(browserkit.Evaluate(fmt.Sprintf(`{
 		const send = (method, path, body) => {
 			const r = new XMLHttpRequest();
 			r.open(method, "/console/" + path, false);

@@ -1,7 +1,6 @@
 package e2e
 
 import (
-	"context"
 	"encoding/json"
 	"fmt"
 	"os"
@@ -12,11 +11,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/chromedp/cdproto/emulation"
-	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 
 	"github.com/micacloud/mica/controlplane/services/servicetest/fixtures"
+	"github.com/micacloud/mica/internal/test/browserkit"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
@@ -47,7 +45,7 @@ func TestConsoleIsAccessible(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	m := Start(t, Options{Sim: true, Flags: []string{"--sim-hosts", "3"}})
 	b := m.Browser()
-	b.Do(chromedp.ActionFunc(countRequests), chromedp.Reload())
+	b.Do(countRequests, chromedp.Reload())
 	b.Sees("Access key")
 	b.Inspect("page sign-in")
 	b.SignIn()
@@ -83,7 +81,7 @@ func TestConsoleIsAccessible(t *testing.T) {
 func (b *Browser) hasLoaded(page declaredPage, first bool) {
 	b.m.t.Helper()
 	var errors []string
-	b.Do(chromedp.Evaluate(`[...document.querySelectorAll("#page [role=alert]")].map((e) => e.textContent)`, &errors))
+	b.Do(browserkit.Evaluate(`[...document.querySelectorAll("#page [role=alert]")].map((e) => e.textContent)`, &errors))
 	if len(errors) > 0 {
 		b.m.t.Errorf("%s shows %q", page.Title, errors)
 	}
@@ -109,20 +107,17 @@ func (b *Browser) visit(address string, links []string) bool {
 		}
 		var shown string
 		b.load(link)
-		b.Do(chromedp.Evaluate(`document.querySelector("#page").dataset.address`, &shown))
+		b.Do(browserkit.Evaluate(`document.querySelector("#page").dataset.address`, &shown))
 		return shown == address
 	})
 }
 
 // countRequests makes every later page count its open requests.
-func countRequests(ctx context.Context) error {
-	_, err := page.AddScriptToEvaluateOnNewDocument(`{
-		const send = fetch;
-		window.openRequests = window.lastAnswer = 0;
-		window.fetch = (...request) => (openRequests++, send(...request).finally(() => (openRequests--, lastAnswer = performance.now())));
-	}`).Do(ctx)
-	return err
-}
+var countRequests = browserkit.OnEachPage(`{
+	const send = fetch;
+	window.openRequests = window.lastAnswer = 0;
+	window.fetch = (...request) => (openRequests++, send(...request).finally(() => (openRequests--, lastAnswer = performance.now())));
+}`)
 
 // load opens a page, and waits until it has a heading and all its requests have been answered.
 func (b *Browser) load(address string) {
@@ -133,7 +128,7 @@ func (b *Browser) load(address string) {
 
 func (b *Browser) links() (links []string) {
 	b.m.t.Helper()
-	b.Do(chromedp.Evaluate(`[...document.querySelectorAll("main a[href^='/']")].map((a) => a.getAttribute("href"))`, &links))
+	b.Do(browserkit.Evaluate(`[...document.querySelectorAll("main a[href^='/']")].map((a) => a.getAttribute("href"))`, &links))
 	return links
 }
 
@@ -142,12 +137,12 @@ func (b *Browser) fitsLaptop(name string) {
 	b.m.t.Helper()
 	for _, width := range []int64{1024, 1280, 1366} {
 		var content int64
-		b.Do(emulation.SetDeviceMetricsOverride(width, 625, 1, false), chromedp.Evaluate(`document.documentElement.scrollWidth`, &content))
+		b.Do(browserkit.Screen(width, 625, 1, false), browserkit.Evaluate(`document.documentElement.scrollWidth`, &content))
 		if content > width {
 			b.m.t.Errorf("%s needs %d pixels in a window of %d", name, content, width)
 		}
 	}
-	b.Do(emulation.ClearDeviceMetricsOverride())
+	b.Do(browserkit.ResetScreen())
 }
 
 // createOneOfEverything creates a resource for each page, mostly with "demo" in its name. It returns an instance's ID.
@@ -200,7 +195,7 @@ func TestConsoleSearch(t *testing.T) {
 		b.Do(chromedp.SendKeys(".find", text+"\r"))
 		b.until("the results", `(text) => document.querySelector("h1")?.innerText.includes(text) && !document.body.innerText.includes("Searching…")`, text)
 		b.lacks("incomplete")
-		b.Do(chromedp.Evaluate(`[...document.querySelectorAll("tbody td:nth-child(2)")].map((td) => td.textContent)`, &found))
+		b.Do(browserkit.Evaluate(`[...document.querySelectorAll("tbody td:nth-child(2)")].map((td) => td.textContent)`, &found))
 		return found
 	}
 
@@ -234,11 +229,11 @@ func TestConsoleSearch(t *testing.T) {
 func TestConsoleNavigation(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	o := newOwner(t, Start(t, Options{Sim: true}))
-	entry := func(name string) chromedp.Action { // this scrolls, and clicks at a position, so a covered entry is missed
+	entry := func(name string) browserkit.Step { // this scrolls, and clicks at a position, so a covered entry is missed
 		return chromedp.Click(fmt.Sprintf(`//nav[@aria-label="Main"]//*[self::a or self::button][.=%q]`, name))
 	}
 
-	o.Do(emulation.SetDeviceMetricsOverride(1366, 625, 1, false), chromedp.Navigate(o.At("/launch")))
+	o.Do(browserkit.Screen(1366, 625, 1, false), chromedp.Navigate(o.At("/launch")))
 	o.Do(entry("Network"), entry("More"))
 	o.Click("Password and MFA")
 	o.Do(entry("Sessions"))
@@ -258,7 +253,7 @@ func TestConsoleNavigation(t *testing.T) {
 	o.Sees("No volume snapshots")
 	o.holds(`document.activeElement.id === "page"`)
 
-	o.Do(emulation.SetDeviceMetricsOverride(390, 664, 1, true))
+	o.Do(browserkit.Screen(390, 664, 1, true))
 	o.Click("Menu")
 	o.Do(entry("Network"), entry("Gateways"))
 	o.Sees("Internet gateways")

@@ -1,16 +1,15 @@
 package e2e
 
 import (
-	"context"
 	"crypto/ed25519"
 	"fmt"
 	"strings"
 	"testing"
 
-	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 	cryptossh "golang.org/x/crypto/ssh"
 
+	"github.com/micacloud/mica/internal/test/browserkit"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
@@ -47,10 +46,7 @@ func TestConsoleSafety(t *testing.T) {
 	image := m.ImportTiny()
 	b := m.Browser()
 	b.Sees("The account's name or 12-digit ID")
-	b.Do(chromedp.ActionFunc(func(ctx context.Context) error {
-		_, err := page.AddScriptToEvaluateOnNewDocument(simulatedGaps).Do(ctx)
-		return err
-	}), chromedp.Navigate("about:blank"), chromedp.Navigate(b.At("/#code=USED")))
+	b.Do(browserkit.OnEachPage(simulatedGaps), chromedp.Navigate("about:blank"), chromedp.Navigate(b.At("/#code=USED")))
 	b.Sees("this link has expired or was already used")
 	b.SignIn()
 
@@ -112,7 +108,7 @@ func (b *Browser) launchWithPastedKey() string {
 	b.fitsPhone()
 	b.Click("Launch 1 instance Ctrl ⏎")
 	b.Sees("This is a private key")
-	b.Do(chromedp.Evaluate(`document.querySelector("#f-ssh-public-key").select()`, nil))
+	b.Do(browserkit.Execute(`document.querySelector("#f-ssh-public-key").select()`))
 	b.Fill("SSH public key", line)
 	b.Click("Launch 1 instance Ctrl ⏎")
 	b.seesState("running")
@@ -182,7 +178,7 @@ func (b *Browser) checkFailedSnapshot(id string) {
 		return made
 	}
 	good, failed := snapshot(), snapshot()
-	b.Do(chromedp.Evaluate(fmt.Sprintf("sessionStorage.failed = %q", failed), nil))
+	b.Do(browserkit.Execute(fmt.Sprintf("sessionStorage.failed = %q", failed)))
 	for _, path := range []string{"/storage/snapshots", "/instances/" + id + "/storage"} {
 		b.Do(chromedp.Navigate(b.At(path)))
 		b.Sees("the repository does not exist")
@@ -217,7 +213,7 @@ func (b *Browser) toggle(label string) {
 // holds waits until a JavaScript condition is true.
 func (b *Browser) holds(condition string) {
 	b.m.t.Helper()
-	b.Do(chromedp.Poll(condition, nil, chromedp.WithPollingTimeout(0)))
+	b.Do(chromedp.Poll[chromedp.Void](condition, chromedp.WithPollingTimeout(0)))
 }
 
 // lacks fails if the page shows one of the texts now.
@@ -236,7 +232,7 @@ func (b *Browser) fitsPhone() {
 	b.m.t.Helper()
 	var over int
 	b.Do(chromedp.EmulateViewport(390, 844),
-		chromedp.Evaluate(`Math.max(...[...document.querySelectorAll("html, dialog")].map(e => e.scrollWidth - e.clientWidth))`, &over),
+		browserkit.Evaluate(`Math.max(...[...document.querySelectorAll("html, dialog")].map(e => e.scrollWidth - e.clientWidth))`, &over),
 		chromedp.EmulateViewport(1440, 900))
 	if over > 0 {
 		b.m.t.Errorf("the page is %d pixels wider than a phone:\n%s", over, b.text())

@@ -37,7 +37,7 @@ func TestConsoleSecrets(t *testing.T) {
 	o.Submit("Tag key", "term", "Tag value", "winter")
 	o.Sees("course=net\nterm=winter")
 	o.Inspect("tags")
-	o.Do(chromedp.SendKeys(`input[name="key"]`, "other", chromedp.ByQuery))
+	o.Do(chromedp.SendKeys(chromedp.CSS(`input[name="key"]`), "other"))
 	o.Click("Find resources")
 	o.Sees("No resource matches.")
 

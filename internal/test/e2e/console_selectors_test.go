@@ -5,6 +5,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"github.com/micacloud/mica/internal/test/browserkit"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -94,16 +95,16 @@ func (o *owner) failDeletion(arrives bool) {
 	if arrives {
 		send = "real(path, request)"
 	}
-	o.Do(chromedp.Evaluate(`{
+	o.Do(browserkit.Execute(`{
 		const real = fetch;
 		window.fetch = async (path, request) => {
 			if (new Headers(request?.headers).get("X-Mica-Method") !== "DELETE") return real(path, request);
 			window.fetch = real;
-			await `+send+`;
+			await ` + send + `;
 			return new Response("the network failed", { status: 400 });
 		};
 		true
-	}`, nil))
+	}`))
 }
 
 func (o *owner) correctLifecyclePolicy(role string) {

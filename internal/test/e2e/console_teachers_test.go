@@ -6,6 +6,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"github.com/micacloud/mica/internal/test/browserkit"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -21,7 +22,7 @@ func TestConsoleInvitesATeacher(t *testing.T) {
 	o.Click("Invite teacher…")
 	o.Submit("Account name", "staff")
 	var link string
-	o.Do(chromedp.Text(".sign-in-link code", &link, chromedp.ByQuery))
+	o.Do(browserkit.Into(&link, chromedp.Text(chromedp.CSS(".sign-in-link code"))))
 	o.Click("Done")
 
 	teacher := &owner{Browser: m.Browser(), t: t}

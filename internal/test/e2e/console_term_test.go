@@ -20,6 +20,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/state/consensus"
+	"github.com/micacloud/mica/internal/test/browserkit"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
@@ -63,11 +64,11 @@ func TestConsoleTerm(t *testing.T) {
 // loads waits until the browser has loaded a new document at a path, after fn made it leave.
 func (o *owner) loads(path string, fn func()) {
 	o.t.Helper()
-	o.Do(chromedp.Evaluate(`window.previous = true`, nil))
+	o.Do(browserkit.Execute(`window.previous = true`))
 	fn()
 	testkit.Wait(o.t, patience, "the browser to load "+path, func() bool {
 		var at string
-		return chromedp.Run(o.ctx, chromedp.Evaluate(`window.previous ? "" : location.pathname`, &at)) == nil && at == path
+		return chromedp.Do(o.ctx, browserkit.Evaluate(`window.previous ? "" : location.pathname`, &at)) == nil && at == path
 	})
 }
 
@@ -128,7 +129,7 @@ func (s *schoolTerm) importClass() string {
 // join opens the link twice, as after a mail scanner, and sets a password.
 func (s *schoolTerm) join(link string) {
 	b := s.student
-	for _, open := range []chromedp.Action{chromedp.Navigate(link), chromedp.Reload()} {
+	for _, open := range []browserkit.Step{chromedp.Navigate(link), chromedp.Reload()} {
 		b.Do(open)
 		b.Sees("Welcome to " + termClass + ", " + termStudent)
 	}

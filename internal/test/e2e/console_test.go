@@ -13,6 +13,7 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
+	"github.com/micacloud/mica/internal/test/browserkit"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
@@ -56,7 +57,7 @@ func TestConsole(t *testing.T) {
 	m.WaitState(id, "terminated")
 	b.Sees("0 matches")
 	var images int
-	b.Do(chromedp.Evaluate("document.images.length", &images))
+	b.Do(browserkit.Evaluate("document.images.length", &images))
 	if images > 0 {
 		t.Error("a name became markup")
 	}
@@ -214,7 +215,7 @@ func (b *Browser) lists(id string) {
 	const rows = `//section[header/h1="Volume snapshots"]//tbody/tr`
 	snapshots := func(n int) {
 		b.m.t.Helper()
-		b.Do(chromedp.Poll(fmt.Sprintf(`document.evaluate('count(%s[td="completed"])', document).numberValue === %d`, rows, n), nil, chromedp.WithPollingTimeout(0)))
+		b.Do(chromedp.Poll[chromedp.Void](fmt.Sprintf(`document.evaluate('count(%s[td="completed"])', document).numberValue === %d`, rows, n), chromedp.WithPollingTimeout(0)))
 	}
 	b.Click("Create snapshot")
 	b.Sees("create-snapshot")
@@ -300,13 +301,13 @@ func TestConsoleTypes(t *testing.T) {
 	// screen.
 	b.Do(chromedp.KeyEvent("read -r line </dev/tty1; echo \"screen: $line\"\r"))
 	b.Click("Screen")
-	b.Do(chromedp.Poll(`(document.querySelector(".screen canvas")?.width ?? 0) > 100`, nil, chromedp.WithPollingTimeout(0)))
+	b.Do(chromedp.Poll[chromedp.Void](`(document.querySelector(".screen canvas")?.width ?? 0) > 100`, chromedp.WithPollingTimeout(0)))
 	b.Click("Paste")
 	b.Do(chromedp.SendKeys(".paste textarea", "Hello, World! {42} ~/a_B"))
 	b.Click("Send text")
 	b.Do(chromedp.WaitNotPresent(".paste"), chromedp.KeyEvent("\r"))
 	if dir := os.Getenv("MICA_SHOTS"); dir != "" {
-		b.Do(chromedp.Evaluate(`scrollTo(0, 0)`, nil))
+		b.Do(browserkit.Execute(`scrollTo(0, 0)`))
 		b.Shot(filepath.Join(dir, "console-screen.png"), 1300, 785, false)
 	}
 	b.Click("Serial console")
@@ -322,7 +323,7 @@ func TestConsoleTypes(t *testing.T) {
 	b.Sees("<domain type=")
 	b.Sees("ip netns exec " + m.Prefix + "-vpc-")
 	var missing int
-	b.Do(chromedp.Evaluate(`document.querySelectorAll(".seen .mark.failed").length`, &missing))
+	b.Do(browserkit.Evaluate(`document.querySelectorAll(".seen .mark.failed").length`, &missing))
 	if missing > 0 {
 		t.Errorf("%d parts of the guest's network are not there:\n%s", missing, b.text())
 	}
@@ -335,7 +336,7 @@ func TestConsoleTypes(t *testing.T) {
 	b.seesCell("CPU", `^\d+%$`)
 	b.Click("Columns")
 	var light float64
-	b.Do(chromedp.Click(`//label[.="Screen"]`), chromedp.Poll(`(document.querySelector(".shot img")?.naturalWidth ?? 0) > 100`, nil, chromedp.WithPollingTimeout(0)), chromedp.Evaluate(`(() => {
+	b.Do(chromedp.Click(`//label[.="Screen"]`), chromedp.Poll[chromedp.Void](`(document.querySelector(".shot img")?.naturalWidth ?? 0) > 100`, chromedp.WithPollingTimeout(0)), browserkit.Evaluate(`(() => {
 		const img = document.querySelector(".shot img"), c = new OffscreenCanvas(img.naturalWidth, img.naturalHeight).getContext("2d");
 		c.drawImage(img, 0, 0);
 		return c.getImageData(0, 0, img.naturalWidth, img.naturalHeight).data.filter((v, n) => n % 4 === 0 && v > 100).length / img.naturalWidth / img.naturalHeight;

@@ -8,6 +8,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"github.com/micacloud/mica/internal/test/browserkit"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -18,7 +19,7 @@ const markup = `<img src=x onerror=alert(1)>`
 func (b *Browser) stayedText() {
 	b.m.t.Helper()
 	var images int
-	b.Do(chromedp.Evaluate(`document.querySelectorAll("img[src=x]").length`, &images))
+	b.Do(browserkit.Evaluate(`document.querySelectorAll("img[src=x]").length`, &images))
 	if images > 0 || len(b.Trouble) > 0 {
 		b.m.t.Errorf("%d texts became markup; %q", images, b.Trouble)
 	}
@@ -29,7 +30,7 @@ func (b *Browser) did(action, tool string) (code string) {
 	b.m.t.Helper()
 	b.Sees(action)
 	b.Click("Terraform, boto3")
-	b.Do(chromedp.TextContent(fmt.Sprintf(`[data-tool=%q]`, tool), &code), chromedp.Click("dialog .again > .btn"), chromedp.WaitNotPresent("dialog"))
+	b.Do(browserkit.Into(&code, chromedp.TextContent(fmt.Sprintf(`[data-tool=%q]`, tool))), chromedp.Click("dialog .again > .btn"), chromedp.WaitNotPresent("dialog"))
 	return code
 }
 
@@ -87,7 +88,7 @@ func TestConsoleTools(t *testing.T) {
 	b.Sees("hosts has capacity")
 	b.Fill("User data (script or cloud-config)", "#cloud-config\rpackage: [git]")
 	b.Sees("Line 2: Unknown cloud-config key package. Did you mean packages?")
-	b.Do(chromedp.Evaluate(`document.querySelector("#f-count").select()`, nil))
+	b.Do(browserkit.Execute(`document.querySelector("#f-count").select()`))
 	b.Fill("Count", "100")
 	b.Set("Other size", "on")
 	b.Do(chromedp.SendKeys(`#f-instance-type`, "m5.4xlarge"), chromedp.WaitVisible(".plan .error"))

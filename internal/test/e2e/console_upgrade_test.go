@@ -13,6 +13,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/browserkit"
 	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
@@ -102,7 +103,7 @@ func TestConsoleUpgrades(t *testing.T) {
 	o.lacks("another version than this page")
 
 	start(good, "installs 99 in place of 97")
-	o.Do(chromedp.Evaluate(`window.isOldPage = true`, nil))
+	o.Do(browserkit.Execute(`window.isOldPage = true`))
 	m.restart(func() {
 		o.Sees("Waiting for the server")
 		o.Inspect("page upgrade while the server restarts")
@@ -112,7 +113,7 @@ func TestConsoleUpgrades(t *testing.T) {
 	// The reload would interrupt a script that waits inside the page.
 	testkit.Wait(t, patience, "the page to load the new scripts", func() bool {
 		var loaded bool
-		err := chromedp.Run(o.ctx, chromedp.Evaluate(`!window.isOldPage && document.querySelector("script[src*='/next-']") !== null`, &loaded))
+		err := chromedp.Do(o.ctx, browserkit.Evaluate(`!window.isOldPage && document.querySelector("script[src*='/next-']") !== null`, &loaded))
 		return err == nil && loaded
 	})
 	o.Sees("runs 99")

@@ -268,7 +268,7 @@ func progress(r io.Reader, total int64) (shown io.Reader, done func()) {
 	p := mpb.New(mpb.WithOutput(os.Stderr))
 	bar := p.AddBar(max(total, 0), mpb.PrependDecorators(decor.CountersKibiByte("% .1f / % .1f")),
 		mpb.AppendDecorators(decor.AverageSpeed(decor.SizeB1024(0), "% .1f")))
-	return bar.ProxyReader(r), func() {
+	return bar.JustProxyReader(r), func() {
 		bar.Abort(false)
 		p.Wait()
 		resume()
