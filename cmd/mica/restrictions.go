@@ -44,6 +44,7 @@ var restrictions = map[string]cli.Restriction{
 	"nfs":                {Local: runsMica},
 	"objects":            {Local: runsMica},
 	"server":             {Local: runsMica},
+	"stop-guests":        {Local: "it shuts down this machine's guests"},
 	"support-bundle":     {Local: "it describes this machine"},
 	"up":                 {Local: runsMica},
 	"upkeep":             {Local: runsMica},

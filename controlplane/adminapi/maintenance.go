@@ -18,6 +18,8 @@ const (
 	PathMaintenancePlan = "/v1/maintenance/plan"
 	PathUpgradeJob      = "/v1/upgrade/job"
 	PathUpgradePlan     = "/v1/upgrade/plan"
+	PathShutdown        = "/v1/shutdown"
+	PathShutdownPlan    = "/v1/shutdown/plan"
 	// PathPackage takes a Debian package as the body of a PUT, with the parameter sha256. The server that is called keeps it.
 	// A POST needs no parameter, and returns the upkeep.Package.
 	PathPackage = "/v1/upgrade/package"
@@ -41,6 +43,12 @@ func (a *API) registerMaintenance(handle func(pattern string, h http.HandlerFunc
 	}))
 	handle("POST "+PathUpgradeJob, withBody(func(r *http.Request, in maintenance.UpgradeRequest) (any, error) {
 		return a.Maintenance.Upgrade(r.Context(), in)
+	}))
+	handle("POST "+PathShutdownPlan, withBody(func(r *http.Request, in maintenance.ShutdownRequest) (any, error) {
+		return a.Maintenance.PlanShutdown(r.Context(), in)
+	}))
+	handle("POST "+PathShutdown, withBody(func(r *http.Request, in maintenance.ShutdownRequest) (any, error) {
+		return a.Maintenance.Shutdown(r.Context(), in)
 	}))
 
 	handle("GET "+PathJobs, answer(func(r *http.Request) (any, error) {

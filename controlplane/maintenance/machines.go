@@ -69,7 +69,8 @@ var errSilent = errors.New("it is not connected")
 type answer struct {
 	Machine
 	upkeep.Status
-	err error
+	shutdown *upkeep.ShutdownStatus
+	err      error
 }
 
 func (s *Service) survey(ctx context.Context, machines []Machine, in upkeep.Request) []answer {
@@ -78,7 +79,7 @@ func (s *Service) survey(ctx context.Context, machines []Machine, in upkeep.Requ
 	for n, m := range machines {
 		all.Go(func() {
 			reply, err := s.ask(ctx, m, in)
-			answers[n] = answer{m, reply.Status, err}
+			answers[n] = answer{m, reply.Status, reply.Shutdown, err}
 		})
 	}
 	all.Wait()

@@ -1,4 +1,4 @@
-// Package maintenance has the operator's jobs, which maintain hosts and upgrade Mica one machine at a time. See DESIGN.md.
+// Package maintenance has the operator's jobs, which maintain hosts, upgrade Mica and turn the cloud off. See DESIGN.md.
 package maintenance
 
 import (
@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/kit/job"
@@ -41,15 +42,16 @@ type Config struct {
 // Service plans and runs the jobs.
 type Service struct {
 	Config
-	engine               job.Engine
-	maintenance, upgrade *job.Kind
+	engine                         job.Engine
+	maintenance, upgrade, shutdown *job.Kind
 }
 
 // New returns the service.
 func New(c Config) *Service {
 	s := &Service{Config: c}
 	s.maintenance, s.upgrade = s.define("maintenance", s.hostSteps()), s.define("upgrade", s.upgradeSteps())
-	kinds := append([]*job.Kind{s.maintenance, s.upgrade}, c.OtherKinds...)
+	s.shutdown = s.define(KindShutdown, s.shutdownSteps())
+	kinds := append([]*job.Kind{s.maintenance, s.upgrade, s.shutdown}, c.OtherKinds...)
 	s.engine = job.Engine{Env: c.Env, Kinds: kinds, OfOperator: true}
 	return s
 }
@@ -57,7 +59,7 @@ func New(c Config) *Service {
 // Loops returns the leader's loops.
 func (s *Service) Loops() []reconcile.Loop { return s.engine.Loops() }
 
-// record is the data of both kinds of job. An upgrade's is read and written by two releases.
+// record is the data of each kind of job. An upgrade's is read and written by two releases.
 type record struct {
 	Machines []Machine `json:"machines"`
 	// Generation changes when the state is restored or recovered.
@@ -70,6 +72,7 @@ type record struct {
 	Maintain *Request        `json:"maintain,omitempty"`
 	Host     hostRecord      `json:"host,omitzero"`
 	Upgrade  *UpgradeRequest `json:"upgrade,omitempty"`
+	Shutdown *shutdownRecord `json:"shutdown,omitempty"`
 }
 
 func (d *record) machine(name string) Machine {
@@ -112,24 +115,33 @@ func (s *Service) begin(ctx context.Context, p *job.Plan, d record, obstacles []
 	d.Generation = s.generation()
 	p.Data, p.Locks = d, append(p.Locks, model.LockMachines)
 
-	err = s.DB.Update(ctx, store.Meta{Action: "BeginOperatorJob", Actor: "operator"}, func(tx *store.Tx) error {
-		call, err := s.Env.ActFor(ctx, tx, model.Owned{Account: s.Env.Operator}, model.Delegation{}, "operator")
-		if err != nil {
-			return err
-		}
-		j, err := s.engine.Begin(call, p, "")
-		if err == nil {
-			out = s.view(j)
-		}
+	err = s.DB.Update(ctx, store.Meta{Action: "BeginOperatorJob", Actor: "operator"}, func(tx *store.Tx) (err error) {
+		out, err = s.beginIn(ctx, tx, p)
 		return err
 	})
 	return out, err
+}
+
+func (s *Service) beginIn(ctx context.Context, tx *store.Tx, p *job.Plan) (Job, error) {
+	call, err := s.Env.ActFor(ctx, tx, model.Owned{Account: s.Env.Operator}, model.Delegation{}, "operator")
+	if err != nil {
+		return Job{}, err
+	}
+	j, err := s.engine.Begin(call, p, "")
+	if err != nil {
+		return Job{}, err
+	}
+	return s.view(j), nil
 }
 
 // mayBegin returns an error while no job can begin, whatever its plan is.
 func mayBegin(v store.View) error {
 	if !v.Knows(schema.Maintenance) {
 		return store.ErrUpgrading
+	}
+	if lifecycle.CloudIsOff(v) {
+		return apierr.WithStatus(http.StatusConflict, "ConflictException",
+			"not all hosts have returned from the shutdown; `mica cluster job wait` follows it, and `mica cluster job cancel` ends it")
 	}
 	if j := store.JobsByLock.First(v, model.LockMachines); j != nil {
 		return apierr.WithStatus(http.StatusConflict, "ConflictException",

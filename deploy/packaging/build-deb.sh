@@ -29,8 +29,7 @@ esac
 export SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(git -C "$here" log -1 --format=%ct 2>/dev/null || echo 0)}
 umask 022
 install -D -m 755 "$binary" "$tree/usr/bin/mica"
-install -D -m 644 "$here/systemd/mica.service" "$tree/lib/systemd/system/mica.service"
-install -D -m 644 "$here/systemd/mica-guardian.service" "$tree/lib/systemd/system/mica-guardian.service"
+install -D -m 644 -t "$tree/lib/systemd/system" "$here"/systemd/*.service
 install -D -m 644 "$here/debian/modules.conf" "$tree/usr/lib/modules-load.d/mica.conf"
 apparmor=/etc/apparmor.d/abstractions/libvirt-qemu.d/mica
 install -D -m 644 "$here/debian/apparmor" "$tree$apparmor"

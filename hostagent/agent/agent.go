@@ -220,6 +220,9 @@ func New(cfg Config) (*Agent, error) {
 
 	a.executor.Devices, a.executor.OfflineRestart, a.offlineStarts.agentStartedAt = cfg.Devices, a.offlinePolicy, time.Now()
 	a.executor.Fence = a.fence
+	if cfg.Upkeep != nil {
+		a.executor.ShutdownOrdered, cfg.Upkeep.StopStorage = cfg.Upkeep.ShuttingDown, a.stopStorage
+	}
 	a.executor.Hint = func(instance string) { a.bootLoop.Hint(instance) }
 
 	if m, ok := cfg.Hypervisor.(hypervisor.Migrator); ok && cfg.Peers != nil {
@@ -312,7 +315,7 @@ func (a *Agent) Run(ctx context.Context) {
 	wg.Go(func() { a.watchDrives(ctx) })
 	wg.Go(func() { a.watchCephSpace(ctx) })
 	if a.cfg.Ceph != nil {
-		wg.Go(func() { a.cfg.Ceph.Run(ctx) })
+		wg.Go(func() { a.cfg.Ceph.Run(ctx, a.cfg.Upkeep.StorageStopped) })
 	}
 	wg.Go(func() { a.sampleLoad(ctx) })
 	wg.Go(func() { a.statusChecks.Run(ctx) })

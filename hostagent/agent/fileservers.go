@@ -107,6 +107,8 @@ func (f *fileServerRunner) reconcile(ctx context.Context, id string) (time.Durat
 	switch assigned := want.GetFileServer(); {
 	case !assigned.GetServe():
 		return 0, f.stopServer(id, assigned)
+	case f.a.cfg.Upkeep.StorageStopped():
+		return time.Second, nil
 	case f.a.cfg.FileServers == nil: // a simulated host
 		f.a.reports.setFileServer(id, &agentpb.FileServerStatus{Volume: id, FileSystem: assigned.FileSystem, Serving: true})
 		return 0, nil

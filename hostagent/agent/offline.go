@@ -1,6 +1,7 @@
 package agent
 
 import (
+	"math"
 	"slices"
 	"sync/atomic"
 	"time"
@@ -34,14 +35,30 @@ func (a *Agent) offlinePolicy(b *agentpb.Boot) boot.Offline {
 		return boot.Offline{Allowed: true, ServerAnswers: true}
 	}
 
-	ahead := 0
+	var all []*agentpb.Boot
 	a.assignments.Each("boot/", func(i *agentpb.Item) {
-		if other := i.GetBoot(); startsBefore(other, b) && a.selfContained(other) {
-			ahead++
+		if other := i.GetBoot(); a.selfContained(other) {
+			all = append(all, other)
 		}
 	})
-	delay := offlineStartDelay + time.Duration(ahead/max(a.cfg.VCPUs, 1))*offlineBatchInterval
+	delay := offlineStartDelay + time.Duration(offlineBatch(b, all, a.cfg.VCPUs))*offlineBatchInterval
 	return boot.Offline{Allowed: true, Wait: delay - time.Since(a.offlineStarts.agentStartedAt)}
+}
+
+// offlineBatch returns the number of batches that start before a guest. A batch has at most one guest for each CPU, and each
+// start order of the guest's account that is lower than its own adds a batch.
+func offlineBatch(b *agentpb.Boot, all []*agentpb.Boot, cpus int) int {
+	ahead, lowerOrders := 0, map[int32]bool{}
+	for _, other := range all {
+		if !startsBefore(other, b) {
+			continue
+		}
+		ahead++
+		if other.StartOrder != nil && startRank(other) < startRank(b) && other.GetMetadata().GetAccount() == b.GetMetadata().GetAccount() {
+			lowerOrders[*other.StartOrder] = true
+		}
+	}
+	return ahead/max(cpus, 1) + len(lowerOrders)
 }
 
 // wakeOfflineStarts is called when a server has answered. It has the guests that were waiting to start without a server
@@ -64,15 +81,25 @@ func (a *Agent) selfContained(b *agentpb.Boot) bool {
 	})
 }
 
-// startsBefore orders guests: routers first, then the oldest.
+// startsBefore orders guests: routers without a start order first, then by start order, then the oldest.
 func startsBefore(a, b *agentpb.Boot) bool {
-	if isRouter(a) != isRouter(b) {
-		return isRouter(a)
+	if startRank(a) != startRank(b) {
+		return startRank(a) < startRank(b)
 	}
 	if a.AcceptedUnixNano != b.AcceptedUnixNano {
 		return a.AcceptedUnixNano < b.AcceptedUnixNano
 	}
 	return a.InstanceId < b.InstanceId
+}
+
+func startRank(b *agentpb.Boot) int32 {
+	switch {
+	case b.StartOrder != nil:
+		return *b.StartOrder
+	case isRouter(b):
+		return -1
+	}
+	return math.MaxInt32
 }
 
 // isRouter reports whether a guest may forward traffic for others. Such a guest has an interface on which EC2's

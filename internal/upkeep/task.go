@@ -42,6 +42,12 @@ type order struct {
 	Process string   `json:"process"` // of the Mica that accepted the task
 	Command []string `json:"command,omitempty"`
 	Package string   `json:"package,omitempty"`
+
+	// A shutdown runs StopGuests until GuestsEnd, and Command no later than PowerOffAt.
+	StopGuests []string  `json:"stop_guests,omitempty"`
+	GuestsEnd  time.Time `json:"guests_end,omitzero"`
+	PowerOffAt time.Time `json:"power_off_at,omitzero"`
+	End        time.Time `json:"end,omitzero"`
 }
 
 func (d taskDir) path(name string) string { return filepath.Join(string(d), name) }
@@ -202,13 +208,17 @@ func Main(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	lock, err := filelock.Wait(dir, os.O_RDONLY)
+	return taskDir(dir).main(ctx)
+}
+
+func (d taskDir) main(ctx context.Context) error {
+	lock, err := filelock.Wait(string(d), os.O_RDONLY)
 	if err != nil {
 		return err
 	}
 	defer lock.Close()
 
-	d, o := taskDir(dir), order{}
+	var o order
 	if err := d.read(orderFile, &o); err != nil || d.has(outcomeFile) {
 		return err
 	}
@@ -225,6 +235,8 @@ func Main(ctx context.Context) error {
 
 func (d taskDir) perform(ctx context.Context, o order) error {
 	switch {
+	case o.Task == shutDown:
+		return d.shutDown(ctx, o)
 	case o.Task == Prepare:
 		return d.prepare(ctx, o.Package)
 	case o.Task == Install:

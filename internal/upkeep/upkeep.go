@@ -1,4 +1,4 @@
-// Package upkeep is a machine's part in maintenance and upgrades: it runs the owner's hook, reboots, and installs Mica's package.
+// Package upkeep is a machine's part in maintenance and upgrades: it runs the owner's hook, reboots, shuts down, and installs Mica's package.
 // The leader's part, and the design, are in controlplane/maintenance.
 package upkeep
 
@@ -32,6 +32,8 @@ type Request struct {
 	Healthy bool `json:"healthy,omitempty"`
 	// Packaging asks for the Status fields about the package.
 	Packaging bool `json:"packaging,omitempty"`
+	// Shutdown is the only thing that a request of `mica cluster shutdown` has, besides Job.
+	Shutdown *ShutdownOrder `json:"shutdown,omitempty"`
 }
 
 // A Task is work that outlives the Mica process that started it.
@@ -43,12 +45,16 @@ const (
 	Reboot  Task = "reboot"
 	Prepare Task = "prepare" // download and check a package, and pack the installed one
 	Install Task = "install" // install the prepared package, and return to the previous one if Mica does not come up
+
+	shutDown Task = "shutdown" // requested with Request.Shutdown
 )
 
 // Reply is the answer to a Request.
 type Reply struct {
 	Status
 	Outcome
+	// Shutdown answers Request.Shutdown. A release without that feature leaves it out.
+	Shutdown *ShutdownStatus `json:"shutdown,omitempty"`
 }
 
 // Outcome is the state of a task.
@@ -79,8 +85,13 @@ type Machine struct {
 	Dir    string // survives a reboot
 	RunDir string // does not
 
-	Hook          string // may be empty
-	RebootCommand string // for sh; may be empty
+	Hook            string // may be empty
+	RebootCommand   string // for sh; may be empty
+	PowerOffCommand string // for sh; may be empty
+	// StopGuestsCommand stops all guests within the time of a further argument --within. It is empty on a machine without guests.
+	StopGuestsCommand []string
+	// StopStorage runs the stage StopClients or StopCeph. It may be nil.
+	StopStorage func(context.Context, Stage)
 	// Fetch downloads a package from the servers.
 	Fetch func(ctx context.Context, digest string) (io.ReadCloser, error)
 
@@ -119,6 +130,10 @@ func (m *Machine) Serve(ctx context.Context, in Request) (out Reply, err error) 
 		if out.Package, err = runningPackage(ctx); err != nil {
 			out.CannotUpgrade = err.Error()
 		}
+	}
+	if in.Shutdown != nil {
+		out.Shutdown, err = m.serveShutdown(ctx, in.Job, *in.Shutdown)
+		return out, err
 	}
 	if in.Task == "" {
 		return out, nil

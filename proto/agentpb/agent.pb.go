@@ -2619,8 +2619,9 @@ type Boot struct {
 	LogConsole    bool           `protobuf:"varint,505,opt,name=log_console,json=logConsole,proto3" json:"log_console,omitempty"` // the guest's console output is sent to the servers, for a log group
 	Hardware      *Hardware      `protobuf:"bytes,700,opt,name=hardware,proto3" json:"hardware,omitempty"`                        // only for hosts with the feature "guest-hardware"
 	ProbeSettings *ProbeSettings `protobuf:"bytes,2300,opt,name=probe_settings,json=probeSettings,proto3" json:"probe_settings,omitempty"`
-	CpuCredits    *CPUCredits    `protobuf:"bytes,2301,opt,name=cpu_credits,json=cpuCredits,proto3" json:"cpu_credits,omitempty"`       // missing: the type is not burstable
-	StoreDevices  []string       `protobuf:"bytes,2302,rep,name=store_devices,json=storeDevices,proto3" json:"store_devices,omitempty"` // the device name that the launch has mapped each disk of the instance store to, or ""
+	CpuCredits    *CPUCredits    `protobuf:"bytes,2301,opt,name=cpu_credits,json=cpuCredits,proto3" json:"cpu_credits,omitempty"`        // missing: the type is not burstable
+	StartOrder    *int32         `protobuf:"varint,2500,opt,name=start_order,json=startOrder,proto3,oneof" json:"start_order,omitempty"` // the instance's tag mica:start-order, for starts without a server
+	StoreDevices  []string       `protobuf:"bytes,2302,rep,name=store_devices,json=storeDevices,proto3" json:"store_devices,omitempty"`  // the device name that the launch has mapped each disk of the instance store to, or ""
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2912,6 +2913,13 @@ func (x *Boot) GetCpuCredits() *CPUCredits {
 		return x.CpuCredits
 	}
 	return nil
+}
+
+func (x *Boot) GetStartOrder() int32 {
+	if x != nil && x.StartOrder != nil {
+		return *x.StartOrder
+	}
+	return 0
 }
 
 func (x *Boot) GetStoreDevices() []string {
@@ -17609,7 +17617,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x10incoming_replica\x18\xa4\r \x01(\v2\x1e.mica.agent.v1.IncomingReplicaH\x00R\x0fincomingReplica\x127\n" +
 	"\theld_disk\x18\xa8\x14 \x01(\v2\x17.mica.agent.v1.HeldDiskH\x00R\bheldDisk\x12\x13\n" +
 	"\x04kept\x18\xc8\x01 \x01(\bR\x04keptB\a\n" +
-	"\x05value\"\xef\v\n" +
+	"\x05value\"\xa6\f\n" +
 	"\x04Boot\x12\x1f\n" +
 	"\vinstance_id\x18\x01 \x01(\tR\n" +
 	"instanceId\x12\x14\n" +
@@ -17661,13 +17669,16 @@ const file_agent_proto_rawDesc = "" +
 	"\bhardware\x18\xbc\x05 \x01(\v2\x17.mica.agent.v1.HardwareR\bhardware\x12D\n" +
 	"\x0eprobe_settings\x18\xfc\x11 \x01(\v2\x1c.mica.agent.v1.ProbeSettingsR\rprobeSettings\x12;\n" +
 	"\vcpu_credits\x18\xfd\x11 \x01(\v2\x19.mica.agent.v1.CPUCreditsR\n" +
-	"cpuCredits\x12$\n" +
+	"cpuCredits\x12%\n" +
+	"\vstart_order\x18\xc4\x13 \x01(\x05H\x00R\n" +
+	"startOrder\x88\x01\x01\x12$\n" +
 	"\rstore_devices\x18\xfe\x11 \x03(\tR\fstoreDevices\"<\n" +
 	"\x04Want\x12\x10\n" +
 	"\fWANT_RUNNING\x10\x00\x12\x0e\n" +
 	"\n" +
 	"WANT_ENDED\x10\x01\x12\x12\n" +
-	"\x0eWANT_DESTROYED\x10\x02\"\xdd\x02\n" +
+	"\x0eWANT_DESTROYED\x10\x02B\x0e\n" +
+	"\f_start_order\"\xdd\x02\n" +
 	"\bHardware\x12\x14\n" +
 	"\x05cores\x18\x01 \x01(\x05R\x05cores\x12\x18\n" +
 	"\athreads\x18\x02 \x01(\x05R\athreads\x126\n" +
@@ -19648,6 +19659,7 @@ func file_agent_proto_init() {
 		(*Item_IncomingReplica)(nil),
 		(*Item_HeldDisk)(nil),
 	}
+	file_agent_proto_msgTypes[21].OneofWrappers = []any{}
 	file_agent_proto_msgTypes[112].OneofWrappers = []any{
 		(*Command_ConsoleOutput)(nil),
 		(*Command_OpenConsole)(nil),

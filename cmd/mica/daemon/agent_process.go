@@ -129,6 +129,7 @@ func startHosts(ctx context.Context, cfg *settings.Config, log *slog.Logger, l s
 			setMigrationPeers(&cfg.Agent, &c, l.member, l.accept)
 		}
 		c.Upkeep = newUpkeep(cfg, c.DataDir, l.fetch)
+		c.Upkeep.StopGuestsCommand = stopGuestsCommand(cfg)
 		if l.fetchPackage != nil {
 			c.Upkeep.Fetch = l.fetchPackage
 		}

@@ -27,8 +27,10 @@ const pathUpkeep = "/v1/peer/upkeep"
 // newUpkeep returns this machine's part in the operator's jobs. Simulated hosts and the lab's nodes do not own the machine, so they have no defaults.
 func newUpkeep(c *settings.Config, dataDir string, fetch func(context.Context, string) (io.ReadCloser, error)) *upkeep.Machine {
 	m := &upkeep.Machine{Dir: filepath.Join(dataDir, "upkeep"), RunDir: c.RunDir, Hook: c.MaintenanceHook, RebootCommand: c.RebootCommand, Fetch: fetch}
+	m.PowerOffCommand = c.PowerOffCommand
 	if c.Hypervisor != "sim" && (systemd.Host{}).RunsMica() {
 		m.Hook, m.RebootCommand = cmp.Or(m.Hook, upkeep.DefaultHook), cmp.Or(m.RebootCommand, "systemctl reboot")
+		m.PowerOffCommand = cmp.Or(m.PowerOffCommand, defaultPowerOff)
 	}
 	if m.Hook != "" {
 		m.Hook, _ = filepath.Abs(m.Hook) // Check has already resolved other paths

@@ -85,6 +85,7 @@ func AgentFlags(f *pflag.FlagSet) {
 // hostFlags declares the flags of a host, which `mica up` and `mica agent` share.
 func hostFlags(f *pflag.FlagSet) {
 	logFlags(f)
+	powerOffFlag(f)
 	metricFlags(f)
 	poolFlag(f)
 	nestedFlag(f)

@@ -22,6 +22,8 @@ type Common struct {
 	LogFormat     string `flag:"log-format"`
 	ListenMetrics string `flag:"listen-metrics"`
 
+	PowerOffCommand string `flag:"poweroff-command"`
+
 	Join  []string `flag:"join"`
 	Token string   `flag:"token"`
 
@@ -113,6 +115,13 @@ const nestedSetting = "nested-virtualization"
 func metricFlags(f *pflag.FlagSet) {
 	if f.Lookup("guest-metrics") == nil {
 		f.Bool("guest-metrics", true, "collect instance metrics for CloudWatch; must be enabled on both servers and hosts")
+	}
+}
+
+func powerOffFlag(f *pflag.FlagSet) {
+	if f.Lookup("poweroff-command") == nil {
+		f.String("poweroff-command", "", "shell `command` with which mica cluster shutdown turns this machine off "+
+			"(default: systemctl poweroff, if Mica runs as a systemd service)")
 	}
 }
 

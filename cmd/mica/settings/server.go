@@ -193,6 +193,7 @@ func apiFlags(f *pflag.FlagSet) {
 	acceptMap(f, "event-command", "")
 	acceptMap(f, "image-bucket", "")
 	logFlags(f)
+	powerOffFlag(f)
 	metricFlags(f)
 	poolFlag(f)
 	nestedFlag(f)

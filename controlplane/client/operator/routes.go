@@ -268,6 +268,8 @@ var Routes = slices.Concat(reads(
 	{Pattern: "PUT api-address", Audit: "SetAPIAddress"},
 	{Pattern: "DELETE api-address", Audit: "RemoveAPIAddress"},
 	{Pattern: "POST upgrade", Audit: "FinishUpgrade"},
+	{Pattern: "POST shutdown", Audit: "ShutDownCluster"},
+	{Pattern: "POST shutdown/plan", Audit: "PlanShutdown"},
 	{Pattern: "POST mail/test", Audit: "SendTestMail"},
 	{Pattern: "POST upgrade/job", Audit: "UpgradeCluster", Machines: runsCode},
 	{Pattern: "POST upgrade/plan", Audit: "PlanUpgrade", Machines: runsCode},

@@ -271,6 +271,9 @@ func (a *assigner) addBoot(b *model.Boot, i *model.Instance) {
 		ShutdownAction: i.ShutdownAction, AcceptedUnixNano: b.Created.UnixNano(), Metadata: a.metadata(b, i),
 		ProbeSettings: toProbeSettings(i), CpuCredits: a.cpuCredits(b, i), Guard: a.guardSetting(b.Guard),
 	}
+	if order, tagged := i.StartOrder(); tagged {
+		out.StartOrder = new(int32(order))
+	}
 	if slices.Contains(i.Firmware, model.FirmwareVariables) {
 		if image := store.Images.Get(a.r, i.ImageID); image != nil {
 			out.UefiData = image.UefiData

@@ -103,5 +103,8 @@ func moveFileSystem(tx *store.Tx, f *model.FileSystem, to string) error {
 // NeedsFileGuard reports whether a host's guardian, a watchdog process, must kill a file system's NFS server when the host
 // loses contact with the cluster. Only then can another host safely take over.
 func NeedsFileGuard(r store.Reader, f *model.FileSystem, h *model.Host) bool {
+	if h.Shutdown != "" {
+		return false
+	}
 	return h.Storage != "" || (h.Guardian && FileReplicaInterval(r, f) > 0 && ReplicationSettings(r).Automatic)
 }

@@ -17,13 +17,13 @@ import (
 
 // Recoverable reports whether an instance may be started on another host if the boot's host is lost. Automatic recovery
 // must not be disabled, and the instance must be on shared storage or have automatic failover to a replica (a recent
-// copy of its disks on another host).
+// copy of its disks on another host). A host that was turned off with the whole cloud keeps its instances.
 func Recoverable(r store.Reader, i *model.Instance, b *model.Boot) bool {
 	if i.AutoRecovery == "disabled" || (b.Epoch != i.Epoch && !b.Incoming()) {
 		return false
 	}
 	h := store.Hosts.Get(r, b.Host)
-	return h != nil && (h.Storage != "" || failsOverAutomatically(r, i, h))
+	return h != nil && h.Shutdown == "" && (h.Storage != "" || failsOverAutomatically(r, i, h))
 }
 
 // NeedsRecovery reports whether an instance that should be running has lost its guest to the guardian, and must be

@@ -123,7 +123,8 @@ func earliestStart(r store.Reader, i *model.Instance, b *model.Boot, now time.Ti
 		return b.Restart.After
 	}
 	h := store.Hosts.Get(r, b.Host)
-	if h == nil || !h.Up {
+	orders := startOrders{r: r, now: now}
+	if h == nil || !h.Up || h.Shutdown != "" || orders.holds(i, b) {
 		return time.Time{}
 	}
 
@@ -134,7 +135,8 @@ func earliestStart(r store.Reader, i *model.Instance, b *model.Boot, now time.Ti
 		if o.ID == b.ID || other == nil || o.Phase >= model.PhaseEnded || other.Epoch != o.Epoch {
 			continue
 		}
-		waits := o.Waits() && !o.AwaitsRoom && other.Effective() == model.WantRunning && !inRestartBackoff(o, now)
+		waits := o.Waits() && !o.AwaitsRoom && other.Effective() == model.WantRunning && !inRestartBackoff(o, now) &&
+			!orders.holds(other, o) // it may be waiting for this boot
 		if !waits && !isStarting(o, now) {
 			continue
 		}

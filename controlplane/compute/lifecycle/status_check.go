@@ -40,7 +40,7 @@ func StatusChecks(r store.Reader, b *model.Boot) (system, instance model.Check) 
 
 	unknown := model.Check{Status: model.StatusUnknown}
 	switch h := store.Hosts.Get(r, b.Host); {
-	case h == nil:
+	case h == nil, h.Shutdown != "": // alarms must not act on a planned shutdown
 		return unknown, unknown
 	case !h.Up:
 		return model.Check{Status: model.StatusImpaired, Since: h.UpChanged, Reason: "its host does not respond"}, unknown

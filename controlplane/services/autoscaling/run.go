@@ -83,6 +83,9 @@ func (r *Runner) Do(ctx context.Context, db store.DB, id string, now time.Time) 
 			}
 			return max(again.Sub(now), time.Second), nil
 		}
+		if lifecycle.CloudIsOff(db.Stale()) {
+			return 10 * time.Second, nil
+		}
 		err := db.Update(ctx, meta, func(tx *store.Tx) error { return r.turn(ctx, tx, id, now) })
 		if f, ok := errors.AsType[*failed](err); ok {
 			r.Log.Warn("Auto Scaling group failed to launch an instance", "group", id, "zone", f.zone, "err", f.err)
@@ -299,6 +302,12 @@ func observe(r store.Reader, g *model.ScalingGroup, m *model.ScalingInstance) ru
 	out.Ended = model.StateReasonOf(i).Code == "Client.UserInitiatedShutdown"
 	out.Spot, out.AtRisk = i.Spot.Request != "", !i.Spot.AtRisk.IsZero()
 	out.Impaired, out.Lost = lifecycle.ImpairedSince(r, i), !ptr.Val(store.Hosts.Get(r, ptr.Val(lifecycle.Boot(r, i)).Host)).Up
+	if b := lifecycle.Boot(r, i); b != nil && b.Restart.ByHost && b.Restart.Count == 0 {
+		out.Restarted = b.Restart.Begun
+		if b.Waits() {
+			out.Restarted = r.Now()
+		}
+	}
 	for _, group := range g.TargetGroups {
 		switch balancing.HealthOf(r, group, m.ID).State {
 		case balancing.Initial:

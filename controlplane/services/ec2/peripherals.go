@@ -2,6 +2,7 @@ package ec2
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -29,7 +30,15 @@ func checkHardwareTags(c *action.Call, arch string, tags model.Tags) error {
 	case (set == model.HardwareCompatible || boot == model.BootCDROM) && !c.Knows(schema.Peripherals):
 		return store.ErrUpgrading
 	}
-	return cmp.Or(checkKeptHardwareTags(c, tags), checkRequirementsTag(tags))
+	return cmp.Or(checkKeptHardwareTags(c, tags), checkRequirementsTag(tags), checkStartOrderTag(tags))
+}
+
+func checkStartOrderTag(tags model.Tags) error {
+	value, has := tags[model.TagStartOrder]
+	if _, ok := model.ParseStartOrder(value); has && !ok {
+		return invalidTag(model.TagStartOrder, value, fmt.Sprintf("Expecting a whole number from 0 to %d.", model.MaxStartOrder))
+	}
+	return nil
 }
 
 // checkKeptHardwareTags validates the tags that need model.FeatureKeptHardware.

@@ -178,6 +178,8 @@ type Host struct {
 	RetireProblem string `since:"13"` // why retiring makes no progress
 	// Maintenance is when `mica host maintain` began to drain the host. Such a drain leaves the stops to the job. Uncordoning clears it.
 	Maintenance time.Time `since:"19" json:",omitzero"`
+	// Shutdown is the job of `mica cluster shutdown` that has turned the host off, until the host returns or the job ends.
+	Shutdown string `since:"25" json:",omitempty"`
 
 	// The following fields are from the host's last report, rounded. See HostStatus in agent.proto.
 	DiskMiB   int      `since:"2,optional"` // the size of its volume storage; 0 means unknown

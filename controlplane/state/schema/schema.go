@@ -164,5 +164,6 @@ var (
 	Problems      = Feature{25} // the problems that the leader has seen, and where it announces them
 	MigrationJobs = Feature{25} // jobs that follow a migration
 	AccountLinks  = Feature{25} // sign-in links for accounts outside a class
+	Shutdown      = Feature{25} // the job that turns the whole cloud off
 	LinkSessions  = Feature{25} // console sessions that record a sign-in with `mica console-login`
 )

@@ -26,6 +26,8 @@ var (
 		return Key(r.Account, r.Region, r.Profile.ID)
 	})
 	InstancesByRunning = by(Instances, "running", runningType)
+	// InstancesByStartOrder has each account's instances with a start order.
+	InstancesByStartOrder = by(Instances, "start_order", accountIfOrdered)
 
 	Reservations = Define("reservations", byQuota, func(r *model.Reservation) string { return r.ID })
 
@@ -132,6 +134,13 @@ func TemplateVersion(template string, number int64) string {
 // runLimitTags lists an instance in the index "run_limit", under its account, while its tags may stop or terminate it.
 func runLimitTags(i *model.Instance) string {
 	if !i.HasRunLimitTags() {
+		return ""
+	}
+	return i.Account
+}
+
+func accountIfOrdered(i *model.Instance) string {
+	if _, tagged := i.StartOrder(); !tagged {
 		return ""
 	}
 	return i.Account

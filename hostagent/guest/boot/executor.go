@@ -66,6 +66,9 @@ type Executor struct {
 	HostRun func() string
 	// ShuttingDown reports whether the host is shutting down. If it is nil, the operating system is asked.
 	ShuttingDown func(context.Context) bool
+	// ShutdownOrdered reports whether Mica has begun to shut the host down, which the operating system learns only at the end.
+	// It may be nil.
+	ShutdownOrdered func() bool
 	// OfflineRestart decides whether the host, after it has rebooted, may restart a guest without asking the control
 	// plane. If it is nil, only the control plane restarts guests.
 	OfflineRestart func(*agentpb.Boot) Offline

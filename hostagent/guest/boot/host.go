@@ -81,6 +81,9 @@ func (e *Executor) hostRun() string {
 
 // HostIsShuttingDown reports whether the machine is shutting down or rebooting.
 func (e *Executor) HostIsShuttingDown(ctx context.Context) bool {
+	if e.ShutdownOrdered != nil && e.ShutdownOrdered() {
+		return true
+	}
 	if e.ShuttingDown != nil {
 		return e.ShuttingDown(ctx)
 	}

@@ -61,6 +61,7 @@ type Node struct {
 	state   atomic.Pointer[state]
 	problem atomic.Pointer[string]
 	probing atomic.Pointer[time.Time] // since when; nil between probes
+	halted  atomic.Bool               // Halt has stopped daemons
 }
 
 // Open reads what this host has set up. It needs neither Ceph's programs nor a running cluster.
@@ -279,9 +280,12 @@ func (n *Node) stop(ctx context.Context, d daemon) error {
 }
 
 // Run keeps CephFS mounted until ctx ends. Without systemd, it also keeps the daemons running.
-func (n *Node) Run(ctx context.Context) {
+// While shuttingDown returns true, it starts nothing. If the machine then stays on, Run starts what Halt has stopped.
+func (n *Node) Run(ctx context.Context, shuttingDown func() bool) {
 	for {
-		if _, supervises := n.system.(processes); supervises && n.busy.TryLock() {
+		_, supervises := n.system.(processes)
+		if (supervises || n.halted.Load()) && !shuttingDown() && n.busy.TryLock() {
+			n.halted.Store(false)
 			for _, d := range n.state.Load().Daemons {
 				if err := n.system.start(ctx, d); err != nil {
 					n.log.Warn("cannot start a Ceph daemon", "daemon", d.unit(), "err", err)
@@ -289,7 +293,9 @@ func (n *Node) Run(ctx context.Context) {
 			}
 			n.busy.Unlock()
 		}
-		n.checkMount(ctx)
+		if !n.halted.Load() {
+			n.checkMount(ctx)
+		}
 		if !backoff.Sleep(ctx, 5*time.Second) {
 			return
 		}

@@ -36,6 +36,8 @@ type system interface {
 	start(context.Context, daemon) error
 	stop(context.Context, daemon) error
 	restart(context.Context, daemon) error
+	// halt stops a daemon until the next boot.
+	halt(context.Context, daemon) error
 	startGuardian(context.Context) error
 
 	// prepare registers and formats an OSD, and release frees its disk.
@@ -114,6 +116,8 @@ func (units) stop(ctx context.Context, d daemon) error {
 	}
 	return os.RemoveAll(path)
 }
+
+func (units) halt(ctx context.Context, d daemon) error { return do(ctx, "systemctl", "stop", d.unit()) }
 
 func (units) restart(ctx context.Context, d daemon) error {
 	return do(ctx, "systemctl", "try-restart", d.unit())

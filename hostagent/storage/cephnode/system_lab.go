@@ -57,6 +57,8 @@ func (p processes) start(ctx context.Context, d daemon) error {
 
 func (p processes) stop(_ context.Context, d daemon) error { return p.child(d).Stop(10 * time.Second) }
 
+func (p processes) halt(ctx context.Context, d daemon) error { return p.stop(ctx, d) }
+
 // restart leaves the start to Node.Run.
 func (p processes) restart(ctx context.Context, d daemon) error { return p.stop(ctx, d) }
 

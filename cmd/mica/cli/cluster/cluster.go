@@ -29,7 +29,7 @@ func Commands() []*cobra.Command {
 func clusterCommand() *cobra.Command {
 	return cli.Group(&cobra.Command{Use: "cluster", Short: "Manage the cluster's servers, membership and keys"},
 		clusterStatusCommand(), clusterMembersCommand(), clusterRemoveCommand(), forgetKeyCommand(), authorityCommand(),
-		sealKeysCommand(), upgradeCommand(), host.JobCommand(), addressCommand())
+		sealKeysCommand(), upgradeCommand(), shutdownCommand(), host.JobCommand(), addressCommand())
 }
 
 func clusterStatusCommand() *cobra.Command {

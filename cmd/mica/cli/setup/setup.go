@@ -23,7 +23,7 @@ import (
 func Commands() []*cobra.Command {
 	return []*cobra.Command{
 		initCommand(), upCommand(), downCommand(), serverCommand(), agentCommand(), guardianCommand(), blocksCommand(), nfsCommand(), upkeepCommand(),
-		objectsCommand(),
+		objectsCommand(), stopGuestsCommand(),
 	}
 }
 

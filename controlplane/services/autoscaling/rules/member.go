@@ -96,7 +96,8 @@ func (p *pass) sick(m *Member) string {
 		return "an EC2 health check indicating it has been terminated or stopped"
 	case !m.Impaired.IsZero() && p.due(m.Impaired.Add(patience)) && (m.Lost || p.due(After(m.Since, p.Grace))):
 		return "EC2 instance status checks failure"
-	case m.Failing && m.State == model.MemberInService && strings.Contains(p.HealthCheck, "ELB") && p.due(After(m.Since, p.Grace)):
+	case m.Failing && m.State == model.MemberInService && strings.Contains(p.HealthCheck, "ELB") && p.due(After(m.Since, p.Grace)) &&
+		p.due(After(m.Restarted, max(p.Grace, restartGrace))):
 		return "an ELB system health check failure"
 	}
 	return ""

@@ -35,6 +35,8 @@ type Member struct {
 	Impaired time.Time
 	// Lost says that the instance's host is down, so its termination cannot be confirmed.
 	Lost bool
+	// Restarted is when the instance was last restarted because of its host, or zero.
+	Restarted time.Time
 	// Spot instances are AtRisk when an interruption is near.
 	Spot, AtRisk bool
 	// The target health from load balancers: initial, unhealthy or draining.
@@ -77,6 +79,8 @@ type Step struct {
 const (
 	// patience is how long an instance has to recover from a failed status check.
 	patience = 3 * time.Minute
+	// restartGrace is the least time that an instance gets to pass its load balancer's checks after its host has booted, in seconds.
+	restartGrace = 5 * 60
 	// AtOnce is the most instances that one step launches.
 	AtOnce = 50
 )
