@@ -22,7 +22,7 @@ CORES := $(shell nproc)
 BUILD = $(if $(filter 2 3 4,$(CORES)),env GOMAXPROCS=1) $(TOOL) build -p $(CORES)
 
 .DEFAULT_GOAL := help
-.PHONY: help build check test test-long test-status test-ci test-short test-host test-ready node host test-guest guests bench bench-publish soak soak-all soak-host fuzz mutants demo demo-down generate update-models update-types update-keys docs dist dist-guest clean console-shots
+.PHONY: help build check test test-long test-status test-ci test-short test-host test-ready node host test-guest guests bench bench-publish soak soak-all soak-host fuzz mutants demo demo-down generate update-models update-types update-keys docs dist dist-guest release repo installer installer-sources clean console-shots
 
 help: ## show this list
 	@awk -F':.*## ' '/^[a-z-]+:.*## /{printf "  make %-13s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
@@ -166,6 +166,26 @@ endif
 ifneq ($(DIST_CLIENTS),)
 	GO=$(GO) deploy/packaging/build-clients.sh dist $(VERSION) $(DIST_CLIENTS)
 endif
+
+release: ## build a release for all platforms in dist/release, with checksums and a bill of materials; KEY=FINGERPRINT signs it
+	$(if $(KEY),@command -v gpg > /dev/null || deploy/dev/install-packages.sh release)
+	rm -rf dist/release
+	GO=$(GO) deploy/packaging/build-release.sh dist/release "$$KEY"
+
+REPO ?= dist/repo
+DEBS ?= dist/release/*.deb
+repo: ## add the release's packages to the signed apt repository in REPO (dist/repo): KEY=FINGERPRINT URL=ADDRESS [NEXT_KEY=FINGERPRINT]
+	deploy/dev/install-packages.sh release
+	MICA_NEXT_KEY="$$NEXT_KEY" deploy/packaging/build-repo.sh "$(REPO)" "$$KEY" "$$URL" $(DEBS)
+
+installer: ## (root) build the installer image for amd64 in dist/
+	deploy/dev/install-packages.sh installer
+	$(MAKE) --no-print-directory dist dist-guest DIST_CLIENTS=
+	deploy/installer/build-iso.sh dist/mica-installer_$(VERSION)_amd64.iso dist/mica_$(VERSION)_amd64.deb dist/mica-test-guest-amd64_$(VERSION)_all.deb
+
+installer-sources: ## (root) download the source of the installer's Debian packages into dist/sources
+	deploy/dev/install-packages.sh installer
+	deploy/installer/collect-sources.sh dist/sources
 
 clean: ## remove bin/ and dist/
 	rm -rf bin dist

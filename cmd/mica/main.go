@@ -5,12 +5,14 @@ package main
 
 import (
 	"context"
+	_ "embed"
 	"errors"
 	"fmt"
 	"os"
 	"os/signal"
 	"runtime/debug"
 	"slices"
+	"strings"
 	"syscall"
 
 	"github.com/spf13/cobra"
@@ -37,16 +39,29 @@ import (
 	"github.com/micacloud/mica/cmd/mica/cli/vpc"
 )
 
-// version is set by the Makefile from the repository's tags. In other builds, main sets it from Go's build information.
-var version = "dev"
+// release is the number of the last release. See docs/reference/releases.md.
+//
+//go:embed VERSION
+var release string
 
-// builtVersion returns the version given to the linker, or else the module version that go install or go build
-// recorded.
+// version is set by the Makefile. In other builds, main sets it.
+var version = ""
+
+// builtVersion returns the version given to the linker. Any other build is some commit since the last release.
 func builtVersion(linked string, info *debug.BuildInfo) string {
-	if linked != "dev" || info == nil || info.Main.Version == "" || info.Main.Version == "(devel)" {
+	if linked != "" {
 		return linked
 	}
-	return info.Main.Version
+
+	suffix := "+dev"
+	if info != nil {
+		for _, s := range info.Settings {
+			if s.Key == "vcs.revision" {
+				suffix += fmt.Sprintf(".g%.9s", s.Value)
+			}
+		}
+	}
+	return strings.TrimSpace(release) + suffix
 }
 
 func main() {

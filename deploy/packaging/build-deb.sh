@@ -27,7 +27,9 @@ esac
 
 # The same source gives the same package.
 export SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(git -C "$here" log -1 --format=%ct 2>/dev/null || echo 0)}
+export LC_ALL=C
 umask 022
+chmod 755 "$tree"
 install -D -m 755 "$binary" "$tree/usr/bin/mica"
 install -D -m 644 -t "$tree/lib/systemd/system" "$here"/systemd/*.service
 install -D -m 644 "$here/debian/modules.conf" "$tree/usr/lib/modules-load.d/mica.conf"
@@ -55,12 +57,14 @@ install -d "$tree/DEBIAN"
 install -m 755 "$here"/debian/{preinst,postinst,prerm,postrm} "$tree/DEBIAN/"
 printf '%s\n' /etc/mica/mica.yaml "$apparmor" "$needrestart" > "$tree/DEBIAN/conffiles"
 (cd "$tree" && find usr lib -type f -print0 | sort -z | xargs -0 md5sum > DEBIAN/md5sums)
+# The result of du would depend on the file system.
+size=$(find "$tree" -name DEBIAN -prune -o -type f -printf '%s\n' | awk '{ kib += int(($1 + 1023) / 1024) } END { print kib }')
 cat > "$tree/DEBIAN/control" <<CONTROL
 Package: mica
 Version: $version
 Architecture: $arch
 Maintainer: Mica maintainers <mica@micacloud.invalid>
-Installed-Size: $(du -sk --exclude=DEBIAN "$tree" | cut -f1)
+Installed-Size: $size
 Section: admin
 Priority: optional
 Homepage: https://github.com/micacloud/mica

@@ -28,7 +28,8 @@ const (
 	lockLimit = 10 * time.Minute
 )
 
-func runsInstalledProgram() bool {
+// RunsInstalledProgram reports whether this process runs the program of Mica's package.
+func RunsInstalledProgram() bool {
 	own, _ := os.Stat("/proc/self/exe")
 	file, _ := os.Stat(installed(program))
 	return os.SameFile(own, file)
@@ -48,7 +49,7 @@ func runningPackage(ctx context.Context) (string, error) {
 		return "", fmt.Errorf("its package is %s; run `dpkg --configure -a` there, or install the package again", status)
 	case serviceProperty(ctx, "MainPID") != strconv.Itoa(os.Getpid()):
 		return "", errors.New("it does not run Mica as " + service + "; upgrade it by hand")
-	case !runsInstalledProgram():
+	case !RunsInstalledProgram():
 		return "", errors.New("it runs another program than " + program + "; run `systemctl restart mica` there")
 	}
 	return installedField(ctx, "Version")

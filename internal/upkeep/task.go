@@ -113,7 +113,7 @@ func (m *Machine) advance(ctx context.Context, in Request, s Status) (out Outcom
 		return out, err
 	case !busy:
 		return out, m.start(ctx, d)
-	case in.Task == Install && in.Healthy && time.Since(started) > settleTime && o.Process != process && runsInstalledProgram():
+	case in.Task == Install && in.Healthy && time.Since(started) > settleTime && o.Process != process && RunsInstalledProgram():
 		return out, d.write(healthyFile, process)
 	}
 	return out, nil

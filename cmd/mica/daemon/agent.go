@@ -230,6 +230,7 @@ func serveHost(ctx context.Context, cfg *settings.Config, log *slog.Logger, role
 	bg.wg.Go(func() { up.Run(linked) })
 	defer bg.stop()
 	orderRunningUnits(ctx, log)
+	holdPackage(true, log)
 	log.Info("mica agent is up", "host_id", up.ID(), "zone", cfg.HostZone, "hypervisor", cfg.Hypervisor, "data_dir", cfg.DataDir)
 	_, _ = sd.SdNotify(false, sd.SdNotifyReady) // fails only without systemd
 	<-ctx.Done()

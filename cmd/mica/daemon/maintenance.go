@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"log/slog"
 	"net/url"
 	"os"
 	"path/filepath"
@@ -20,6 +21,7 @@ import (
 	"github.com/micacloud/mica/internal/child/systemd"
 	"github.com/micacloud/mica/internal/crypto/seal"
 	"github.com/micacloud/mica/internal/upkeep"
+	"github.com/micacloud/mica/internal/upkeep/aptrepo"
 )
 
 const pathUpkeep = "/v1/peer/upkeep"
@@ -38,9 +40,20 @@ func newUpkeep(c *settings.Config, dataDir string, fetch func(context.Context, s
 	return m
 }
 
+// holdPackage keeps apt from upgrading one machine of a cluster by itself. A failure is only logged, because /etc may be read-only.
+func holdPackage(inCluster bool, log *slog.Logger) {
+	if !upkeep.RunsInstalledProgram() || !(systemd.Host{}).RunsMica() {
+		return
+	}
+	if err := aptrepo.Hold(inCluster); err != nil {
+		log.Warn("cannot tell apt whether it may upgrade Mica; in a cluster, run apt-mark hold mica", "err", err)
+	}
+}
+
 // newMaintenance connects the operator's jobs to this server.
 func (s *serverProcess) newMaintenance(otherKinds ...*job.Kind) *maintenance.Service {
 	s.upkeep = newUpkeep(s.cfg, s.cfg.DataDir, s.fetcher())
+	holdPackage(s.cluster != nil, s.log)
 	if s.cluster != nil {
 		s.cluster.HandleServers("POST "+pathUpkeep, adminapi.UpkeepHandler(s.upkeep))
 	}

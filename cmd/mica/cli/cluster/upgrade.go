@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -18,29 +19,32 @@ import (
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/maintenance"
 	"github.com/micacloud/mica/internal/upkeep"
+	"github.com/micacloud/mica/internal/upkeep/aptrepo"
 )
 
 func upgradeCommand() *cobra.Command {
 	var finish bool
-	var files []string
+	var targets []string
 	c := host.WithJobFlags(&cobra.Command{
 		Use: "upgrade", Short: "Upgrade all machines, show the progress of an upgrade, or finish it", Args: cobra.NoArgs,
-		Long: "With --to, make a backup and install a Debian package on one machine at a time, while instances keep running. A\n" +
-			"machine whose Mica does not come up gets its previous package back, and the upgrade ends there.\n\n" +
+		Long: "With --to, make a backup and install a release on one machine at a time, while instances keep running. A\n" +
+			"machine whose Mica does not come up gets its previous package back, and the upgrade ends there. Name a version\n" +
+			"in this machine's apt repository, the word latest, or the file of a Debian package.\n\n" +
 			"Without --to, show the version that each server and host runs, and which machine to upgrade next. You can roll any\n" +
 			"machine back to the old version until the upgrade is finished. The upgrade finishes automatically after the servers'\n" +
 			"--upgrade-grace, or when you pass --finish.",
-		Example: "  mica cluster upgrade --to mica_1.2_amd64.deb --dry-run\n" +
+		Example: "  mica cluster upgrade --to latest --dry-run\n" +
+			"  mica cluster upgrade --to mica_1.2.0_amd64.deb\n" +
 			"  mica cluster upgrade\n" +
 			"  mica cluster upgrade --finish",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			if len(files) > 0 {
-				return upgradeTo(cmd, files)
+			if len(targets) > 0 {
+				return upgradeTo(cmd, targets)
 			}
 			return showUpgrade(cmd, finish)
 		},
 	})
-	c.Flags().StringArrayVar(&files, "to", nil, "Debian package `file` to install; repeat the flag for each architecture")
+	c.Flags().StringArrayVar(&targets, "to", nil, "`version` or Debian package file to install; repeat the flag with a file for each architecture")
 	c.Flags().Bool("state-only", false, "with --to, save only the state beforehand, even if backups are on")
 	c.Flags().BoolVar(&finish, "finish", false, "finish the upgrade now; you cannot roll back afterwards")
 	c.MarkFlagsMutuallyExclusive("finish", "to")
@@ -48,32 +52,72 @@ func upgradeCommand() *cobra.Command {
 	return c
 }
 
-func upgradeTo(cmd *cobra.Command, files []string) error {
-	in := maintenance.UpgradeRequest{StateOnly: cli.Bool(cmd, "state-only")}
-	for _, file := range files {
+// upgradeTo upgrades to the packages in some files, or to one version in the repository.
+func upgradeTo(cmd *cobra.Command, targets []string) error {
+	if _, err := os.Stat(targets[0]); err != nil && aptrepo.IsVersion(targets[0]) {
+		if len(targets) > 1 {
+			return errors.New("--to takes one version, or one file for each architecture")
+		}
+		return upgradeToVersion(cmd, targets[0])
+	}
+
+	var packages []upkeep.Package
+	files := map[upkeep.Package]string{}
+	for _, file := range targets {
 		p, err := upkeep.Inspect(cmd.Context(), file)
 		if err != nil {
 			return err
 		}
-		in.Packages = append(in.Packages, p)
+		packages = append(packages, p)
+		files[p] = file
 	}
+	return runUpgrade(cmd, packages, false, func(p upkeep.Package) (string, error) { return files[p], nil })
+}
+
+func upgradeToVersion(cmd *cobra.Command, version string) error {
+	cli.SetActivity("Reading the repository")
+	index, err := aptrepo.Open(cmd.Context())
+	if err != nil {
+		return err
+	}
+	defer index.Close()
+
+	packages, err := index.Find(version)
+	if err != nil {
+		return err
+	}
+	return runUpgrade(cmd, packages, version == aptrepo.Latest, func(p upkeep.Package) (string, error) {
+		defer cli.BeginActivity("Downloading the package for " + p.Arch)()
+		return index.Download(cmd.Context(), p)
+	})
+}
+
+// runUpgrade prints the plan and runs the job. It calls fileOf only for the packages that a machine needs.
+func runUpgrade(cmd *cobra.Command, packages []upkeep.Package, onlyForward bool, fileOf func(upkeep.Package) (string, error)) error {
+	in := maintenance.UpgradeRequest{Packages: packages, StateOnly: cli.Bool(cmd, "state-only")}
 	plan, err := cli.Post[maintenance.UpgradePlan](cmd, adminapi.PathUpgradePlan, in)
 	if err != nil {
 		return host.ExplainOldLeader(err)
 	}
 
-	obstacles, due := 0, false
+	obstacles, needed := 0, map[string]bool{}
 	for _, m := range plan.Machines {
+		if onlyForward && aptrepo.Compare(m.From, plan.Version) > 0 {
+			m.Obstacles = append(m.Obstacles, "it runs a later version than the repository has; to go back, name the version")
+		}
 		cli.Println(cmd, m.Name)
 		if m.Digest != "" {
 			cli.Detail(cmd.OutOrStdout(), "install", plan.Version+" in place of "+m.From)
 		}
 		host.PrintRemarks(cmd.OutOrStdout(), m.Notes, m.Obstacles)
-		obstacles, due = obstacles+len(m.Obstacles), due || m.Digest != ""
+		obstacles += len(m.Obstacles)
+		if m.Digest != "" {
+			needed[m.Digest] = true
+		}
 	}
 	switch {
 	case obstacles > 0:
-	case !due:
+	case len(needed) == 0:
 		cli.Println(cmd, "There is nothing to install.")
 		return nil
 	case plan.Backup != "":
@@ -83,8 +127,15 @@ func upgradeTo(cmd *cobra.Command, files []string) error {
 	}
 
 	return host.RunJob(cmd, obstacles, func() (maintenance.Job, error) {
-		for n, file := range files {
-			if err := uploadPackage(cmd, file, in.Packages[n].Digest); err != nil {
+		for _, p := range packages {
+			if !needed[p.Digest] {
+				continue
+			}
+			file, err := fileOf(p)
+			if err != nil {
+				return maintenance.Job{}, err
+			}
+			if err := uploadPackage(cmd, file, p.Digest); err != nil {
 				return maintenance.Job{}, fmt.Errorf("cannot give %s to the server: %w", file, err)
 			}
 		}
