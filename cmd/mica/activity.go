@@ -10,7 +10,7 @@ import (
 
 // ownsTerminal has the commands that show no activity line. They never end, or they leave the terminal to another program.
 var ownsTerminal = []string{
-	"agent", "blocks", "guardian", "nfs", "objects", "server", "up", "upkeep", "events", "lab node",
+	"agent", "blocks", "guardian", "nfs", "objects", "server", "up", "upkeep", "events", "lab node", "install", "first-run",
 	"console", "cp", "exec", "ssh", "tunnel", "instance console", "instance cp", "instance exec", "instance ssh",
 	"lab shell",
 }

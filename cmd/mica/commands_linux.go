@@ -11,8 +11,10 @@ import (
 	"github.com/micacloud/mica/cmd/mica/cli/bucket"
 	"github.com/micacloud/mica/cmd/mica/cli/cluster"
 	"github.com/micacloud/mica/cmd/mica/cli/doctor"
+	"github.com/micacloud/mica/cmd/mica/cli/firstrun"
 	"github.com/micacloud/mica/cmd/mica/cli/host"
 	"github.com/micacloud/mica/cmd/mica/cli/image"
+	"github.com/micacloud/mica/cmd/mica/cli/install"
 	"github.com/micacloud/mica/cmd/mica/cli/instance"
 	"github.com/micacloud/mica/cmd/mica/cli/lab"
 	"github.com/micacloud/mica/cmd/mica/cli/local"
@@ -30,7 +32,7 @@ func addLinuxCommands(root *cobra.Command) {
 	local.Attach(root)
 
 	root.AddCommand(slices.Concat(setup.Commands(), machine.Commands())...)
-	root.AddCommand(doctor.Command(), support.Command(), lab.Command(), account.ConsoleLoginCommand())
+	root.AddCommand(doctor.Command(), support.Command(), lab.Command(), account.ConsoleLoginCommand(), install.Command(), firstrun.Command())
 	subcommand(root, "backup").AddCommand(backup.RestoreCommand())
 	subcommand(root, "bucket").AddCommand(bucket.LocalCommands()...)
 	subcommand(root, "cluster").AddCommand(cluster.LocalCommands()...)

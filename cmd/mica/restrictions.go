@@ -37,6 +37,8 @@ var restrictions = map[string]cli.Restriction{
 	"image build":        {Local: "it builds from this machine's package sources, for this machine's server"},
 	"image catalog":      {Local: "it reads this machine's catalog"},
 	"init":               {Local: "it writes this machine's settings"},
+	"install":            {Local: "it installs this machine"},
+	"first-run":          {Local: runsMica},
 	"lab":                {Local: "it runs a cluster on this machine"},
 	"login":              {Local: "it writes one"},
 	"logout":             {Local: "it deletes this machine's credentials"},

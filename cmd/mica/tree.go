@@ -26,7 +26,7 @@ var helpGroups = []struct{ title, commands string }{
 	{"Operate the cloud", "status problem cloud-setting host storage replication peer-copies lan instance bucket rebalance encryption cluster token backup mail advisory"},
 	{"Costs", "usage budget price offering advice"},
 	{"Troubleshoot", "doctor self-test support-bundle explain events log experiment"},
-	{"Set up and run Mica", "init up down server agent guardian lab"},
+	{"Set up and run Mica", "install init up down server agent guardian lab"},
 	{otherGroup, "course version"},
 }
 

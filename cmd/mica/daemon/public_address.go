@@ -59,6 +59,12 @@ func (s *serverProcess) certNames() []string {
 	return slices.Compact(names)
 }
 
+// CertificateNames returns the names that a new cloud with these settings needs in its API's certificate.
+func CertificateNames(c *settings.Config) []string {
+	s := &serverProcess{cfg: c, mainAddress: detectedAddress(c), certs: new(ownerCertificates)}
+	return append(s.certNames(), s.bucketCertNames()...)
+}
+
 // clusterIP returns the address of the cluster port, or else mainAddress.
 func (s *serverProcess) clusterIP() string {
 	if s.cluster == nil {

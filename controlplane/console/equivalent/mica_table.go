@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/micacloud/mica/internal/base/units"
 )
 
 // operatorRoutes has the commands for the patterns of operator.Routes that pages use.
@@ -139,7 +141,13 @@ var operatorRoutes = map[string]recipe{
 	}),
 	"POST peer-copies/verify": plain("peer-copies verify"),
 
-	"POST tokens": one(func(input) *command { return mica("token create").flag("role", "agent") }),
+	"POST tokens": one(func(in input) *command {
+		c := mica("token create").flag("role", "agent")
+		if ttl, _ := strconv.ParseFloat(in.text("ttl"), 64); time.Duration(ttl) > time.Hour {
+			c = c.flag("ttl", units.FormatDuration(time.Duration(ttl)))
+		}
+		return c
+	}),
 	"POST joining": one(func(in input) *command {
 		return mica("token create").flag("role", "agent").flag("cluster-listen", in.text("Address"))
 	}),

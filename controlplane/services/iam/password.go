@@ -127,3 +127,6 @@ func checkPassword(p *model.PasswordPolicy, password string) error {
 	}
 	return nil
 }
+
+// CheckNewPassword returns an error if an account without a password policy would refuse a password.
+func CheckNewPassword(password string) error { return checkPassword(nil, password) }

@@ -107,12 +107,12 @@ func run(ctx context.Context, cfg Config, h *host) []Check {
 		h.mirroring, h.bgpSessions, h.openVPN, h.ipv6Outside,
 		h.hostDevices,
 		h.dataDirPath, h.freeDisk, h.setAside, h.fsyncTime, h.clock,
-		h.denials, h.diskErrors, h.hungCards,
+		h.denials, h.diskErrors, h.raid, h.hungCards,
 	}
 	if cfg.Server {
 		checks = []func(context.Context, Config) Check{
 			h.server, h.privileges, h.distribution, h.qemuImg, h.ports, h.incomingPorts, h.freeDisk, h.fsyncTime, h.clock,
-			h.diskErrors, h.hungCards,
+			h.diskErrors, h.raid, h.hungCards,
 		}
 	}
 	results := make([]Check, len(checks))

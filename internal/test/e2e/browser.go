@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"os"
@@ -23,6 +24,14 @@ type Browser struct {
 	Trouble []string // errors from the page's scripts and its content security policy
 
 	inspected map[string]bool
+	url       string        // of the first page, without the last slash
+	patience  time.Duration // for each call of Do
+}
+
+// BrowserAtURL opens a page that is not a test's own Mica, such as that of a slow emulated machine.
+func BrowserAtURL(t testing.TB, url string, patience time.Duration) *Browser {
+	t.Helper()
+	return (&Mica{t: t}).openBrowser(url, patience)
 }
 
 // BrowserAt opens the console of a cloud that the caller has started, such as a lab. address is its HTTP address.
@@ -34,6 +43,12 @@ func BrowserAt(t testing.TB, address string, keys Keys) *Browser {
 // Browser opens the console. The browser ends with the test.
 func (m *Mica) Browser() *Browser {
 	m.t.Helper()
+	return m.openBrowser("", time.Minute)
+}
+
+// openBrowser takes an empty url for this Mica's own address.
+func (m *Mica) openBrowser(url string, patience time.Duration) *Browser {
+	m.t.Helper()
 	testkit.NeedProgram(m.t, "chromium")
 	ctx, end := browserkit.NewContext(context.Background())
 	m.t.Cleanup(end)
@@ -41,7 +56,7 @@ func (m *Mica) Browser() *Browser {
 		m.t.Fatal(err)
 	}
 
-	b := &Browser{m: m, ctx: ctx, inspected: map[string]bool{}}
+	b := &Browser{m: m, ctx: ctx, inspected: map[string]bool{}, url: url, patience: patience}
 	if err := chromedp.Listen(ctx, b.recordTrouble); err != nil {
 		m.t.Fatal(err)
 	}
@@ -65,12 +80,12 @@ func (b *Browser) recordTrouble(event any) {
 }
 
 // At is the address of a page.
-func (b *Browser) At(path string) string { return "http://" + b.m.HTTP + path }
+func (b *Browser) At(path string) string { return cmp.Or(b.url, "http://"+b.m.HTTP) + path }
 
 // Do carries out actions, each of which waits for what it needs.
 func (b *Browser) Do(actions ...browserkit.Step) {
 	b.m.t.Helper()
-	ctx, cancel := context.WithTimeout(b.ctx, time.Minute)
+	ctx, cancel := context.WithTimeout(b.ctx, b.patience)
 	defer cancel()
 	err := chromedp.Do(ctx, actions...)
 	// Another test created an interface, which aborted the page load.
@@ -93,6 +108,19 @@ func (b *Browser) text() (out string) {
 func (b *Browser) Sees(text string) {
 	b.m.t.Helper()
 	b.Do(chromedp.Poll[chromedp.Void](fmt.Sprintf("document.body.innerText.includes(%q)", text), chromedp.WithPollingInterval(50*time.Millisecond), chromedp.WithPollingTimeout(0)))
+}
+
+// AwaitsAcrossPages is Sees for a page without scripts, which loads itself again while it waits. An error on the page ends the test.
+func (b *Browser) AwaitsAcrossPages(text string) {
+	b.m.t.Helper()
+	testkit.Wait(b.m.t, b.patience, "the page to show "+text, func() bool {
+		time.Sleep(200 * time.Millisecond)
+		page := b.text()
+		if !strings.Contains(page, text) && strings.Contains(page, "has failed:") {
+			b.m.t.Fatalf("the page does not show %q:\n%s", text, page)
+		}
+		return strings.Contains(page, text)
+	})
 }
 
 // Click clicks a button or link by its text, even if the page moves it meanwhile.

@@ -24,6 +24,7 @@ var initSettings = []string{
 	"listen", "server-name", "tls-cert", "tls-key", "tls-ca", "acme-name", "acme-directory", "acme-email", "acme-ca",
 	"acme-accept-terms",
 	"public-url", "trusted-proxy", "public-pool", "public-pool-on-lan", "cluster-listen",
+	"region", "zones", "account-id",
 }
 
 func initCommand() *cobra.Command {
@@ -160,6 +161,11 @@ func (s *setup) apply(values map[string]any) error {
 	if s.before.HasCloud() && (cfg.DataDir != absolutePath(s.before.DataDir) || cfg.PublicPool != s.before.PublicPool) {
 		return errors.New("this host already has a cloud in " + s.before.DataDir +
 			", so data-dir and public-pool cannot change")
+	}
+	for _, name := range []string{"region", "zones", "account-id"} {
+		if values[name] != nil && s.before.HasCloud() {
+			return fmt.Errorf("this host already has a cloud, so --%s does not apply; to add a region or a zone, edit %s", name, s.path)
+		}
 	}
 	// A plain restart would lower the MTU of running guests' links. A machine that rejoins has had the port, perhaps as a flag.
 	if s.before.HasCloud() && s.before.ClusterListen == "" && cfg.ClusterListen != "" && values["join"] == nil {

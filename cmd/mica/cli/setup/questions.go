@@ -218,11 +218,11 @@ func (s *setup) askPool(values map[string]any) error {
 		return nil
 	}
 	values["public-pool"], values["public-pool-on-lan"] = answer, true
-	return checkLANRange(answer, daemon.LocalAddresses(s.cfg))
+	return CheckLANRange(answer, daemon.LocalAddresses(s.cfg))
 }
 
-// checkLANRange requires a range that is inside one of the machine's networks and excludes the machine's own addresses.
-func checkLANRange(text string, own []daemon.LocalAddress) error {
+// CheckLANRange requires a range that is inside one of the machine's networks and excludes the machine's own addresses.
+func CheckLANRange(text string, own []daemon.LocalAddress) error {
 	pool, err := netip.ParsePrefix(text)
 	if err != nil {
 		return fmt.Errorf("%q: enter a range such as 192.168.1.224/28, or none", text)

@@ -197,7 +197,7 @@ func TestLANRange(t *testing.T) {
 	for text, ok := range map[string]bool{
 		"192.168.1.224/28": true, "192.168.1.0/24": false, "192.168.2.224/28": false, "192.168.1.224": false,
 	} {
-		if err := checkLANRange(text, own); (err == nil) != ok {
+		if err := CheckLANRange(text, own); (err == nil) != ok {
 			t.Errorf("%s: %v", text, err)
 		}
 	}

@@ -5,7 +5,9 @@ import type { JoinToken, Joining } from "./types.gen.ts";
 
 export const joining = (token = ""): Promise<Joining> => json(`operator/joining?token=${encodeURIComponent(token)}`);
 
-export const createToken = (): Promise<JoinToken> => json("operator/tokens", "POST");
+const NANOSECONDS_PER_HOUR = 3600e9;
+
+export const createToken = (hours: number): Promise<JoinToken> => json("operator/tokens", "POST", { ttl: hours * NANOSECONDS_PER_HOUR });
 
 /** Opens the cluster port and waits until the server has restarted with it. */
 export async function openClusterPort(address: string): Promise<Joining> {

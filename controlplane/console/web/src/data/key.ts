@@ -50,9 +50,9 @@ export async function makeKey(comment: string): Promise<KeyPair> {
 }
 
 /** Saves a file as a browser download. */
-export function save(name: string, content: string): void {
+export function save(name: string, content: string, type = "application/x-pem-file"): void {
   const link = document.createElement("a");
-  link.href = URL.createObjectURL(new Blob([content], { type: "application/x-pem-file" }));
+  link.href = URL.createObjectURL(new Blob([content], { type }));
   link.download = name;
   link.click();
   setTimeout(() => URL.revokeObjectURL(link.href), 60_000);

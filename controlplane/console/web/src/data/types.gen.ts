@@ -50,6 +50,7 @@ export interface Host {
   readonly "Retiring": boolean;
   readonly "RetireProblem": string;
   readonly "Maintenance"?: string;
+  readonly "Shutdown"?: string;
   readonly "DiskMiB": number;
   readonly "FreeMiB": number;
   readonly "GrowthMiB": number;
@@ -244,6 +245,7 @@ export interface HostDetail {
   readonly "Retiring": boolean;
   readonly "RetireProblem": string;
   readonly "Maintenance"?: string;
+  readonly "Shutdown"?: string;
   readonly "DiskMiB": number;
   readonly "FreeMiB": number;
   readonly "GrowthMiB": number;
@@ -1432,6 +1434,7 @@ export interface InstanceExplanation {
     readonly "Retiring": boolean;
     readonly "RetireProblem": string;
     readonly "Maintenance"?: string;
+    readonly "Shutdown"?: string;
     readonly "DiskMiB": number;
     readonly "FreeMiB": number;
     readonly "GrowthMiB": number;

@@ -1,13 +1,15 @@
 /** Adding a host: opens the cluster port if necessary, creates a token, and waits for the host. */
 import type { VNode } from "preact";
 import { useEffect } from "preact/hooks";
+import { answerFile, type NewMachine } from "../data/answer-file.ts";
 import { json } from "../data/api.ts";
 import { cloud } from "../data/cloud.ts";
 import { useLoaded } from "../data/hooks.ts";
 import { createToken, joining, openClusterPort } from "../data/joining.ts";
+import { save } from "../data/key.ts";
 import { sh } from "../data/shell.ts";
 import type { Host, Joining, JoinToken } from "../data/types.gen.ts";
-import { openForm, type Form, type FormField } from "../parts/form.ts";
+import { openForm, type Form, type FormField, type Values } from "../parts/form.ts";
 import { Condition } from "../parts/mark.tsx";
 import { Command, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { moment } from "../words.ts";
@@ -20,6 +22,27 @@ export function AddHost(): VNode {
   return <><button class="btn main push" onClick={start}>{w.action}</button><ErrorMessage of={error} /></>;
 }
 
+const usesInstaller = (v: Values): boolean => v.checked("installer");
+const isStatic = (v: Values): boolean => usesInstaller(v) && !["", "dhcp"].includes(v.text("machineAddress").toLowerCase());
+
+const machineFields: FormField[] = [
+  { kind: "check", name: "installer", label: w.installer, help: w.installerHelp },
+  { kind: "text", name: "hostname", label: w.hostname, optional: true, when: usesInstaller },
+  { kind: "text", name: "disks", label: w.disks, help: w.disksHelp, optional: true, when: usesInstaller },
+  { kind: "text", name: "machineAddress", label: w.machineAddress, help: w.machineAddressHelp, optional: true, when: usesInstaller },
+  { kind: "text", name: "gateway", label: w.gateway, optional: true, when: isStatic },
+  { kind: "lines", name: "sshKeys", label: w.sshKeys, optional: true, when: usesInstaller },
+  { kind: "number", name: "hours", label: w.hours, initial: 24, min: 1, max: 720, when: usesInstaller },
+];
+
+function machineOf(v: Values): NewMachine {
+  const split = (name: string, at: RegExp): string[] => v.text(name).split(at).map((part) => part.trim()).filter((part) => part !== "");
+  return {
+    hostname: v.text("hostname"), disks: split("disks", /[,\s]/), address: v.text("machineAddress"), gateway: v.text("gateway"),
+    sshKeys: split("sshKeys", /\n/),
+  };
+}
+
 function addHostForm(before: Joining): Form {
   const closed = before.Address === "";
   const choices = (before.Choices ?? []).map((c) => ({ value: c.Address, label: w.choice(c.Address, c.Interface) }));
@@ -30,12 +53,13 @@ function addHostForm(before: Joining): Form {
   return {
     action: w.action,
     text: closed ? <><p>{w.opensPort}</p><p>{w.restarts}</p></> : w.token,
-    fields: closed ? portFields : [],
+    fields: [...(closed ? portFields : []), ...machineFields],
     run: async (v, work) => {
       const address = `${v.text("address")}:${v.number("port")}`;
       if (closed) work.progress(w.restarting);
       const server = closed ? await openClusterPort(address) : before;
-      work.show(<Commands server={server} token={await createToken()} />);
+      const token = await createToken(usesInstaller(v) ? v.number("hours") : 1);
+      work.show(usesInstaller(v) ? <Answers server={server} token={token} machine={machineOf(v)} /> : <Commands server={server} token={token} />);
     },
   };
 }
@@ -47,6 +71,18 @@ function Commands({ server, token }: { server: Joining; token: JoinToken }): VNo
       <div class="field"><p>{w.install(server.Version)}</p><Command text="apt install ./mica_*.deb" /></div>
       <div class="field"><p>{w.join}</p><Command text={sh`mica init --start --join ${url} --token ${token.Token}`} /></div>
       <div class="field"><p>{w.foreground}</p><Command text={sh`mica agent --join ${url} --token ${token.Token}`} /></div>
+      <p class="quiet">{w.expires(moment(new Date(token.Expires)))}</p>
+      <Arrival token={token.ID} />
+    </>
+  );
+}
+
+function Answers({ server, token, machine }: { server: Joining; token: JoinToken; machine: NewMachine }): VNode {
+  const download = (): void => save("mica-install.yaml", answerFile(machine, `https://${server.Address}`, token.Token, server.Version), "application/yaml");
+  return (
+    <>
+      <p>{w.saveAnswers(server.Version)}</p>
+      <p><button type="button" class="btn" onClick={download}>{w.download}</button></p>
       <p class="quiet">{w.expires(moment(new Date(token.Expires)))}</p>
       <Arrival token={token.ID} />
     </>

@@ -1,7 +1,20 @@
 /** Texts of the dialog that adds a host. */
 export const addHost = {
   action: "Add host",
-  token: "This creates a token with which one machine can join within an hour. You then get the commands to run on that machine.",
+  token: "This creates a token with which one machine can join. You then get the commands to run on that machine, or an answer file.",
+  installer: "Install an empty machine from the installer image",
+  installerHelp: "You get an answer file for the stick. The installer asks on the machine's screen for whatever you leave empty.",
+  hostname: "Host name",
+  disks: "Serial numbers of the disks to erase",
+  disksHelp: "One disk, or two for a mirror. The installer erases them without asking again.",
+  machineAddress: "Address of the new machine",
+  machineAddressHelp: "Such as 192.168.1.11/24, or dhcp.",
+  gateway: "Gateway and name server",
+  sshKeys: "Public SSH keys for root",
+  hours: "Hours until the token expires",
+  saveAnswers: (version: string) => `Write the installer image of Mica ${version} to a stick, save the answer file on the stick's volume MICA, `
+    + "and boot the new machine from it. The machine then joins by itself.",
+  download: "Download the answer file",
   opensPort: "No other machine can join this cloud yet. Adding a host opens the cluster port on the server, and the port stays open. "
     + "Only members of the cluster and holders of a join token can use it.",
   restarts: "Mica restarts to open the port. Instances keep running, but the API and this console are unavailable for a few seconds.",
