@@ -2,8 +2,9 @@
 
 // Package deploy embeds the scripts that the mica command needs without a source tree, for example to build an image.
 //
-// The folder packaging builds the Debian packages and the clients. guests builds the images of guests and test machines.
-// monitoring has dashboards and alerts. dev has the scripts of the Makefile, and lab runs a cluster on one machine.
+// The folder packaging builds the Debian packages and the clients, and installer the image that installs a machine. guests builds
+// the images of guests and test machines. monitoring has dashboards and alerts. dev has the scripts of the Makefile,
+// and lab runs a cluster on one machine.
 package deploy
 
 import (

@@ -237,9 +237,10 @@ func (f *File) readSettings(check SettingsCheck) error {
 	}
 
 	// Mica's messages name the settings that they are about.
-	culprit, first := "", len(err.Error())
+	message := strings.Replace(err.Error(), "join token", "token", 1)
+	culprit, first := "", len(message)
 	for entry := range slices.Chunk(f.Mica.Content, 2) {
-		if at := strings.Index(err.Error(), entry[0].Value); at >= 0 && at < first {
+		if at := strings.Index(message, entry[0].Value); at >= 0 && at < first {
 			culprit, first = entry[0].Value, at
 		}
 	}

@@ -8,7 +8,7 @@
 #
 #   base.squashfs         the system
 #   vmlinuz, initrd.img   its kernel, and an initramfs that boots it from the image
-#   efi.img, efi/, bios/  the boot loaders of the image
+#   bios/                 the boot loader of the image for a BIOS
 #   packages.txt          each package with its version, its source package, and the sources that are compiled into it
 #   sources.list          the apt sources that the packages came from, for collect-sources.sh
 set -euo pipefail
@@ -96,13 +96,6 @@ mkdir -p tree/var/log/journal
 
 install -m 644 tree/boot/vmlinuz-* result/vmlinuz
 chmod 644 result/initrd.img
-
-# For UEFI, shim starts Debian's signed GRUB for CDs. That GRUB finds the image by its file /.disk/info.
-mkdir -p result/efi/EFI/BOOT
-cp tree/usr/lib/shim/shimx64.efi.signed result/efi/EFI/BOOT/BOOTX64.EFI
-cp tree/usr/lib/grub/x86_64-efi-signed/gcdx64.efi.signed result/efi/EFI/BOOT/grubx64.efi
-mformat -C -i result/efi.img -T 16384 -h 64 -s 32 -v MICA_EFI ::
-mcopy -s -i result/efi.img result/efi/EFI ::
 
 mkdir result/bios
 chroot tree grub-mkimage -O i386-pc-eltorito -p /boot/grub \

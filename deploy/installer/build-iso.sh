@@ -38,9 +38,16 @@ mksquashfs "$work/layer" "$iso/live/installer.squashfs" -quiet -no-progress -all
 echo "Mica $version" > "$iso/.disk/info"
 sed "s/@VERSION@/$version/" "$here/grub.cfg" > "$iso/boot/grub/grub.cfg"
 cp "$base"/bios/* "$iso/boot/grub/i386-pc/"
-cp -r "$base/efi/EFI" "$iso/"
 cp "$base/packages.txt" "$iso/"
 (cd "$iso" && sha256sum live/base.squashfs packages/* > SHA256SUMS)
+
+# For UEFI, shim starts Debian's signed GRUB for disks, because the one for CDs cannot look for a system on a mirror.
+mkdir -p "$iso"/EFI/{BOOT,debian}
+unsquashfs -cat "$base/base.squashfs" usr/lib/shim/shimx64.efi.signed > "$iso/EFI/BOOT/BOOTX64.EFI"
+unsquashfs -cat "$base/base.squashfs" usr/lib/grub/x86_64-efi-signed/grubx64.efi.signed > "$iso/EFI/BOOT/grubx64.efi"
+printf '%s\n' 'search --no-floppy --label --set=root MICA_INSTALLER' 'configfile /boot/grub/grub.cfg' > "$iso/EFI/debian/grub.cfg"
+mformat -C -i "$work/efi.img" -T 16384 -h 64 -s 32 -v MICA_EFI ::
+mcopy -s -i "$work/efi.img" "$iso/EFI" ::
 
 # Any system can save an answer file in this partition of the stick.
 mformat -C -i "$work/answers.img" -T 16384 -h 64 -s 32 -v MICA ::
@@ -49,7 +56,7 @@ mcopy -i "$work/answers.img" "$here/example.yaml" ::example.yaml
 # With the offset, the label belongs to a partition too, and the other partitions can be mounted beside it.
 xorriso -report_about sorry -as mkisofs -quiet -o "$work/image" -volid MICA_INSTALLER -iso-level 3 -rational-rock -joliet \
     -partition_offset 16 --grub2-mbr "$base/bios/boot_hybrid.img" --mbr-force-bootable \
-    -append_partition 2 0xef "$base/efi.img" -append_partition 3 0x01 "$work/answers.img" -appended_part_as_gpt \
+    -append_partition 2 0xef "$work/efi.img" -append_partition 3 0x01 "$work/answers.img" -appended_part_as_gpt \
     -iso_mbr_part_type 0FC63DAF-8483-4772-8E79-3D69D8477DE4 \
     -c boot/catalog -b boot/grub/i386-pc/eltorito.img -no-emul-boot -boot-load-size 4 -boot-info-table --grub2-boot-info \
     -eltorito-alt-boot -e --interval:appended_partition_2:all:: -no-emul-boot \

@@ -183,7 +183,8 @@ type Selector struct {
 
 func (s Selector) matches(d Disk) bool {
 	same := func(a, b string) bool {
-		return a != "" && strings.EqualFold(strings.TrimPrefix(strings.TrimSpace(a), "0x"), strings.TrimPrefix(strings.TrimSpace(b), "0x"))
+		a, b = strings.TrimPrefix(strings.TrimSpace(a), "0x"), strings.TrimPrefix(strings.TrimSpace(b), "0x")
+		return a != "" && strings.EqualFold(a, b)
 	}
 	return same(s.Serial, d.Serial) || same(s.WWN, d.WWN)
 }
@@ -258,8 +259,8 @@ func (f *File) Confirmed(chosen []Disk) bool {
 	return f.KeepData || (f.Erase && (f.EraseMica || !slices.ContainsFunc(chosen, Disk.HasMica)))
 }
 
-// CheckUnchanged returns an error if a chosen disk is no longer what was confirmed, for example because a disk was plugged in.
-func CheckUnchanged(chosen, now []Disk) error {
+// checkUnchanged returns an error if a chosen disk is no longer what was confirmed, for example because a disk was plugged in.
+func checkUnchanged(chosen, now []Disk) error {
 	for _, d := range chosen {
 		same := func(o Disk) bool {
 			return o.String() == d.String() && o.WWN == d.WWN && o.TableID == d.TableID && o.Contents() == d.Contents() && o.Unusable() == ""

@@ -29,10 +29,12 @@ func HasSerialPort(name string) bool {
 	return err == nil && strings.TrimSpace(string(kind)) != "0"
 }
 
+var listDisks = []string{"lsblk", "--json", "--bytes", "--tree", "--output", lsblkColumns}
+
 // ReadDisks lists this machine's disks.
 func ReadDisks(ctx context.Context) ([]Disk, error) {
 	_, _ = output(ctx, "udevadm", "settle", "--timeout=60") // after that, a disk that is still being probed is missing or looks empty
-	text, err := output(ctx, "lsblk", "--json", "--bytes", "--tree", "--output", lsblkColumns)
+	text, err := output(ctx, listDisks...)
 	if err != nil {
 		return nil, err
 	}

@@ -320,15 +320,21 @@ func (in *Install) prepareFirstRun() []Step {
 
 // finish marks the installation as complete, but only after all of it is on the disks.
 func (in *Install) finish() []Step {
-	steps := titled("Finishing",
-		run("install", "-m", "600", LogFile, target+"/var/log/mica-install.log"),
-		run("sync"),
-		writeFile(installedMark, 0o644, "The installer's menu starts this system if it finds this file.\n"),
-		run("sync"),
-	)
+	mark := []Step{writeFile(installedMark, 0o644, "The installer's menu starts this system if it finds this file.\n"), run("sync")}
+	var names []Step
 	for _, d := range in.Chosen {
-		steps = append(steps, run("sfdisk", "--quiet", "--no-reread", "--no-tell-kernel", "--part-label", d.Path, fmt.Sprint(partBIOS), installedName(in.File)))
+		names = append(names, run("sfdisk", "--quiet", "--no-reread", "--no-tell-kernel", "--part-label", d.Path, fmt.Sprint(partBIOS), installedName(in.File)))
 	}
+
+	// The power may fail in between. A new installation is protected by the names. A reinstall without the mark would
+	// later be taken for an interrupted one, and get the old archive's keys.
+	steps := titled("Finishing", run("install", "-m", "600", LogFile, target+"/var/log/mica-install.log"), run("sync"))
+	if in.KeepData {
+		steps = slices.Concat(steps, mark, names)
+	} else {
+		steps = slices.Concat(steps, names, mark)
+	}
+
 	if in.Old != nil && in.Old.Saved {
 		steps = append(steps, run("shred", "--iterations=1", "--remove", target+dataDir+"/"+savedFiles))
 	}

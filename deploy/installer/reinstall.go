@@ -200,22 +200,19 @@ func (in *Install) restoreOld() []Step {
 		return nil
 	}
 
-	// A certificate's file is often a link into a directory that is not restored.
-	var links, plain []string
-	for _, path := range in.Old.Files {
-		if matchesAny(path, restored) {
-			links = append(links, path)
-		} else {
-			plain = append(plain, path)
-		}
-	}
 	steps := titled("Restoring the keys and the settings",
 		run("install", "-d", "-m", "700", target+oldFilesDir),
 		run("tar", "-x", "-f", target+dataDir+"/"+savedFiles, "-C", target+oldFilesDir),
-		run(append([]string{"env", "-C", target + oldFilesDir, "cp", "--archive", "--parents", "-t", target, "--"}, links...)...),
 	)
-	if len(plain) > 0 {
-		steps = append(steps, run(append([]string{"env", "-C", target + oldFilesDir, "cp", "--archive", "--dereference", "--parents", "-t", target, "--"}, plain...)...))
+	for _, path := range in.Old.Files {
+		// A file that the settings name is often a link into a directory that is not restored, as with a certificate.
+		links := "--dereference"
+		if matchesAny(path, restored) {
+			links = "--no-dereference"
+		}
+		steps = append(steps,
+			run("mkdir", "-p", filepath.Dir(target+"/"+path)),
+			run("cp", "--archive", links, "--no-target-directory", target+oldFilesDir+"/"+path, target+"/"+path))
 	}
 	return steps
 }

@@ -84,6 +84,18 @@ func (r *Runner) CheckImage(ctx context.Context) error {
 	return nil
 }
 
+// CheckDisks returns an error if a chosen disk has changed. The log records what the disks had.
+func (r *Runner) CheckDisks(ctx context.Context, chosen []Disk) error {
+	if err := r.Run(ctx, run(listDisks...)); err != nil {
+		return err
+	}
+	now, err := ReadDisks(ctx)
+	if err != nil {
+		return err
+	}
+	return checkUnchanged(chosen, now)
+}
+
 // Release unmounts the new system and stops its arrays, so that another attempt finds the disks unused.
 func (r *Runner) Release(ctx context.Context) {
 	r.unmount(ctx, target)

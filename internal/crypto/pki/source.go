@@ -31,9 +31,12 @@ type Source struct {
 // Server returns this server's certificate for its host names and addresses. It is stored in the CA's folder, and
 // reissued when it is about to expire, when names were added, or when the CA has changed.
 func (a *Authority) Server(names ...string) (*Source, error) {
-	s := &Source{ca: a, file: filepath.Join(a.dir, "server.pem"), names: slices.Clone(names)}
+	s := &Source{ca: a, file: filepath.Join(a.dir, ServerFile), names: slices.Clone(names)}
 	if len(names) == 0 {
 		return nil, errors.New("pki: a server's certificate needs a name or an address")
+	}
+	if err := os.Rename(filepath.Join(a.dir, HandedOverFile), s.file); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, err
 	}
 	text, err := os.ReadFile(s.file)
 	switch {
@@ -111,3 +114,10 @@ func (r *root) signed(c *x509.Certificate) bool { return bytes.Equal(c.RawIssuer
 func nearEnd(c *x509.Certificate, now time.Time) bool {
 	return c.NotAfter.Sub(now) < c.NotAfter.Sub(c.NotBefore)/3
 }
+
+// The files of a server's certificate, in the CA's folder. ServerFile proves that a server has run, so a certificate that was
+// issued before the first start waits in HandedOverFile.
+const (
+	ServerFile     = "server.pem"
+	HandedOverFile = "first-server.pem"
+)

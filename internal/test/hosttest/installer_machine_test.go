@@ -38,6 +38,7 @@ type wiring struct {
 	stick      bool
 	without    string // the serial number of a disk that is taken out
 	scratch    bool   // the disks forget this boot
+	spare      bool   // an empty disk follows the others
 	twoPorts   bool
 }
 
@@ -55,7 +56,7 @@ func newEmptyMachine(t *testing.T, mac string, disks ...string) *emptyMachine {
 	}
 
 	if _, err := os.Stat(m.path("seed")); err != nil {
-		for _, serial := range disks {
+		for _, serial := range append(disks, "spare") {
 			local(t, exec.Command("qemu-img", "create", "-q", "-f", "qcow2", m.path(serial), "32G"))
 		}
 		local(t, exec.Command("cp", "/usr/share/OVMF/OVMF_VARS_4M.ms.fd", m.path("variables")))
@@ -122,6 +123,10 @@ func (m *emptyMachine) qemuArguments(w wiring) []string {
 		}
 	}
 
+	if w.spare {
+		args = append(args, "-drive", "if=none,id=spare,format=qcow2,snapshot=on,file="+m.path("spare"), "-device", "virtio-blk-pci,drive=spare")
+	}
+
 	macs := []string{m.mac}
 	if w.twoPorts {
 		macs = append(macs, secondMAC)
@@ -140,7 +145,7 @@ func (m *emptyMachine) powerOn(t *testing.T, w wiring) {
 	check(t, err)
 	defer log.Close()
 
-	cmd := exec.Command(qemu, m.qemuArguments(w)...)
+	cmd := exec.Command("nice", append([]string{"-n", niceness, qemu}, m.qemuArguments(w)...)...)
 	cmd.Stdout, cmd.Stderr, cmd.SysProcAttr = log, log, &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	m.BootStart = len(m.console())
 	check(t, cmd.Start())

@@ -237,15 +237,29 @@ func (s *installation) shutDown(t *testing.T) {
 }
 
 func (s *installation) bootDegraded(t *testing.T) {
-	for _, w := range []wiring{{without: "DISK-A", secureBoot: true, scratch: true}, {without: "DISK-B", scratch: true}} {
+	for _, w := range []wiring{{without: "DISK-A", secureBoot: true, scratch: true}, {without: "DISK-B", scratch: true, spare: true}} {
 		m := s.first
 		m.powerOn(t, w)
 		m.awaitLogin(t)
 		expect(t, "the arrays that miss a disk", m.run(t, `grep -cE '\[(U_|_U)\]' /proc/mdstat`), "2")
 		wait(t, "Mica to start", func() bool { return m.run(t, "systemctl is-active mica || true") == "active" })
 		m.run(t, "mica ls | grep first")
+		if w.spare {
+			s.replaceDisk(t)
+		}
 		m.powerOff(t)
 	}
+}
+
+// replaceDisk runs the manual's commands. It does not wait for the rebuild.
+func (s *installation) replaceDisk(t *testing.T) {
+	page, err := os.ReadFile("../../../docs/how-to/installer.md")
+	check(t, err)
+	commands := regexp.MustCompile("(?s)\n(sfdisk --dump .*?)```").FindSubmatch(page)[1]
+
+	s.first.run(t, "echo 1000 > /proc/sys/dev/raid/speed_limit_max\n%s", strings.ReplaceAll(string(commands), "/dev/sd", "/dev/vd"))
+	expect(t, "the arrays with the new disk", s.first.run(t, "grep -c vdb /proc/mdstat"), "2")
+	s.first.run(t, "mdir -i /dev/vdb2 ::EFI/BOOT/BOOTX64.EFI")
 }
 
 func (s *installation) bootStickAgain(t *testing.T) {

@@ -68,6 +68,7 @@ var groups = []group{
 	{
 		name: testkit.GroupHost, about: "the package on Debian 13 in a virtual machine, also beside firewalls and Docker; doctor's fixes",
 		typical: 30 * time.Minute, takesCore: true,
+		prepare: []string{install + "installer long-console"},
 	},
 	{
 		name: testkit.GroupImport, about: "machines from libvirt, over SSH, from OVAs and through virt-v2v",

@@ -20,6 +20,7 @@ import (
 	iamservice "github.com/micacloud/mica/controlplane/services/iam"
 	"github.com/micacloud/mica/deploy/installer"
 	"github.com/micacloud/mica/internal/base/atomicfile"
+	"github.com/micacloud/mica/internal/crypto/pki"
 )
 
 // create makes a new cloud. host is the name by which the browser has reached the page.
@@ -52,7 +53,7 @@ func (p *page) create(ctx context.Context, t *task, host string) error {
 		return err
 	}
 
-	if err := copyFiles(p.path(installer.FirstRunDir, "pki"), cfg.PKIDir()); err != nil {
+	if err := handOverCA(p.path(installer.FirstRunDir, "pki"), cfg.PKIDir()); err != nil {
 		return err
 	}
 	if err := p.startMica(ctx, t, true); err != nil {
@@ -69,13 +70,15 @@ func (p *page) create(ctx context.Context, t *task, host string) error {
 	return nil
 }
 
-func copyFiles(from, to string) error {
+// handOverCA copies the page's CA and certificate into the data directory.
+func handOverCA(from, to string) error {
 	files, err := os.ReadDir(from)
 	if err == nil {
 		err = errors.Join(os.MkdirAll(filepath.Dir(to), 0o711), os.MkdirAll(to, 0o700))
 	}
 	for _, file := range files {
-		err = errors.Join(err, copyFile(filepath.Join(from, file.Name()), filepath.Join(to, file.Name())))
+		name := cli.Either(file.Name() == pki.ServerFile, pki.HandedOverFile, file.Name())
+		err = errors.Join(err, copyFile(filepath.Join(from, file.Name()), filepath.Join(to, name)))
 	}
 	return err
 }

@@ -77,6 +77,7 @@ type page struct {
 	lastUsed time.Time
 	keySent  bool
 	launched bool
+	ending   bool
 
 	finishing sync.Once
 	done      chan struct{}
@@ -106,11 +107,11 @@ func (p *page) run(ctx context.Context, address string) (err error) {
 
 	p.address = address
 	p.gate.renew()
-	if err := p.refresh(); err != nil {
-		return err
-	}
 	if p.listener, err = net.Listen("tcp", address); err != nil {
 		return err
+	}
+	if err := p.refresh(); err != nil {
+		return errors.Join(err, p.listener.Close())
 	}
 	defer p.show("")
 
@@ -155,7 +156,7 @@ func (p *page) refresh() error {
 	defer p.mu.Unlock()
 
 	cfg, err := p.settings()
-	if err != nil {
+	if err != nil || p.ending {
 		return err
 	}
 	if p.outcome == "" && !p.task.running() {
@@ -247,6 +248,10 @@ func (p *page) joinFromAnswerFile(ctx context.Context) {
 func (p *page) finish(ctx context.Context) (err error) {
 	p.finishing.Do(func() {
 		defer close(p.done)
+		p.mu.Lock()
+		p.ending = true
+		p.mu.Unlock()
+
 		_ = p.listener.Close() // it is closed only here
 		err = p.end(ctx)
 	})
@@ -256,13 +261,12 @@ func (p *page) finish(ctx context.Context) (err error) {
 // end deletes the page's files, and restarts Mica if it has been moved to another port.
 func (p *page) end(ctx context.Context) error {
 	p.show("")
-	_, notMoved := os.Stat(p.path(installer.FirstRunDir, movedMark))
 
 	// The empty file still tells mica.service not to stop the page.
 	if err := p.setMicaEnvironment(""); err != nil {
 		return err
 	}
-	if notMoved == nil {
+	if _, err := os.Stat(p.path(installer.FirstRunDir, movedMark)); err == nil {
 		if err := systemctl(ctx, "try-restart", "mica.service"); err != nil {
 			return err
 		}

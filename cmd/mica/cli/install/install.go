@@ -286,11 +286,7 @@ func (s *session) write(runner *installer.Runner, in *installer.Install) error {
 	if err := runner.CheckImage(ctx); err != nil {
 		return notWritten(err)
 	}
-	now, err := installer.ReadDisks(ctx)
-	if err == nil {
-		err = installer.CheckUnchanged(in.Chosen, now)
-	}
-	if err != nil {
+	if err := runner.CheckDisks(ctx, in.Chosen); err != nil {
 		return notWritten(err)
 	}
 
