@@ -237,7 +237,7 @@ func (in *Install) configure() []Step {
 	efi := in.efiID(0)
 	mounts := fmt.Sprintf(`UUID=%s / ext4 errors=remount-ro 0 1
 UUID=%s %s ext4 noatime 0 2
-UUID=%s-%s /boot/efi vfat umask=0077,nofail,x-systemd.device-timeout=10s 0 0
+UUID=%s-%s /boot/efi vfat umask=0077,nofail 0 0
 /swapfile none swap sw 0 0
 `, in.uuid("root"), dataID, dataDir, efi[:4], efi[4:])
 	if in.Old != nil {

@@ -146,9 +146,10 @@ func (m *emptyMachine) powerOn(t *testing.T, w wiring) {
 	defer log.Close()
 
 	cmd := exec.Command("nice", append([]string{"-n", niceness, qemu}, m.qemuArguments(w)...)...)
-	cmd.Stdout, cmd.Stderr, cmd.SysProcAttr = log, log, &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	cmd.Stdout, cmd.Stderr, cmd.SysProcAttr = log, log, &syscall.SysProcAttr{Setsid: true, Pdeathsig: syscall.SIGKILL}
 	m.BootStart = len(m.console())
 	check(t, cmd.Start())
+	favor(cmd.Process.Pid)
 	ended := make(chan error, 1)
 	m.PID, m.ended = cmd.Process.Pid, ended
 	go func() { ended <- cmd.Wait() }()

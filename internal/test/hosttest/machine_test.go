@@ -104,8 +104,7 @@ func (m *machine) start(t *testing.T) {
 	m.BootStart = len(m.console())
 	check(t, cmd.Start())
 	m.PID = cmd.Process.Pid
-	// Some kernels share the CPU among sessions first. The others do not have this file.
-	_ = os.WriteFile(fmt.Sprintf("/proc/%d/autogroup", m.PID), []byte(niceness), 0)
+	favor(m.PID)
 	ended := make(chan error, 1)
 	go func() { ended <- cmd.Wait() }()
 	go keepAwake(m.Address, ended)
@@ -113,6 +112,9 @@ func (m *machine) start(t *testing.T) {
 	// awaitBoot reports a QEMU that ended.
 	testkit.Wait(t, patience, "QEMU to start", func() bool { return m.running() || len(ended) > 0 })
 }
+
+// favor gives niceness to a process's session. Some kernels share the CPU among sessions first. The others do not have the file.
+func favor(pid int) { _ = os.WriteFile(fmt.Sprintf("/proc/%d/autogroup", pid), []byte(niceness), 0) }
 
 // keepAwake interrupts a machine with a packet every two seconds, until ended has a value. See DESIGN.md.
 func keepAwake(address string, ended <-chan error) {
