@@ -91,6 +91,7 @@ var (
 func (s *Service) generation() int64 { return s.DB.Stale().Version().Epoch / store.Generation }
 
 // define adds to each step that it fails in a restored state. The backup before an upgrade contains that upgrade's job.
+// Other jobs also pause during a shutdown, because a machine that they reboot would stay on.
 func (s *Service) define(name string, steps []step) *job.Kind {
 	for n, original := range steps {
 		steps[n].Cancelable = true
@@ -98,6 +99,8 @@ func (s *Service) define(name string, steps []step) *job.Kind {
 			switch {
 			case d.Generation != s.generation():
 				return nil, errRestored
+			case name != KindShutdown && lifecycle.CloudIsOff(at.View):
+				return nil, job.Wait("waiting for the hosts to return from the shutdown")
 			case original.Ask == nil:
 				return nil, nil
 			}
@@ -217,6 +220,12 @@ func (s *Service) cancel(tx *store.Tx, j *model.Job) (err error) {
 		return s.engine.Cancel(tx, j)
 	}
 	current := j.Steps[slices.IndexFunc(j.Steps, func(s model.JobStep) bool { return !s.Done })]
+
+	// The machines would still turn off, and their instances would then fail over.
+	if d.Shutdown != nil && current.Name != stepReturn {
+		return apierr.WithStatus(http.StatusConflict, "ConflictException",
+			"a shutdown cannot be stopped, because each machine finishes it by itself; you can cancel the job when it waits for the hosts to return")
+	}
 	if !d.Host.Emptied && current.Name != stepInstall {
 		return s.engine.Cancel(tx, j)
 	}

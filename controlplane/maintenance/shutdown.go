@@ -61,7 +61,11 @@ type shutdownRecord struct {
 	End    time.Time     `json:"end"`
 	// Boots has the boot that is turned off, by the machine's name.
 	Boots map[string]string `json:"boots"`
-	// FirstReturn is when the first host was seen again.
+	// StillOff has the hosts that had not returned from an earlier shutdown. This job waits for them too.
+	StillOff []Machine `json:"still_off,omitempty"`
+	// Seen has the time at which each host first answered after its boot, by name.
+	Seen map[string]time.Time `json:"seen,omitempty"`
+	// FirstReturn is when the first host was seen again, and no machine was still turning off.
 	FirstReturn time.Time `json:"first_return,omitzero"`
 }
 
@@ -102,13 +106,7 @@ func (s *Service) PlanShutdown(ctx context.Context, in ShutdownRequest) (p Shutd
 }
 
 func planMachineShutdown(r store.Reader, a answer) ShutdownMachine {
-	m := ShutdownMachine{Machine: a.Machine}
-	for b := range store.BootsByHost.All(r, a.Host) {
-		if b.Phase < model.PhaseEnded && !b.Waits() {
-			m.Guests++
-		}
-	}
-
+	m := ShutdownMachine{Machine: a.Machine, Guests: liveGuests(r, a.Host)}
 	switch {
 	case a.err != nil:
 		m.Notes = []string{"It is left out, because " + a.err.Error() + "."}
@@ -120,6 +118,16 @@ func planMachineShutdown(r store.Reader, a answer) ShutdownMachine {
 		m.Boot = a.shutdown.Boot
 	}
 	return m
+}
+
+// liveGuests counts the guests that a host was told to run, and whose end it has not reported.
+func liveGuests(r store.Reader, host string) (n int) {
+	for b := range store.BootsByHost.All(r, host) {
+		if b.Phase < model.PhaseEnded && !b.Waits() {
+			n++
+		}
+	}
+	return n
 }
 
 // Shutdown starts the job. If a shutdown is under way, it returns that job, because each machine's UPS may ask for one.
@@ -135,6 +143,8 @@ func (s *Service) Shutdown(ctx context.Context, in ShutdownRequest) (out Job, er
 		if m.Boot != "" {
 			d.Machines = append(d.Machines, m.Machine)
 			d.Shutdown.Boots[m.Name] = m.Boot
+		} else if h := store.Hosts.Get(s.DB.Stale(), m.Host); h != nil && h.Shutdown != "" {
+			d.Shutdown.StillOff = append(d.Shutdown.StillOff, m.Machine)
 		}
 	}
 

@@ -17,6 +17,13 @@ import (
 // returnLimit is how long the other hosts may take to return after the first. They then count as failed.
 const returnLimit = 10 * time.Minute
 
+// reportLimit is how long a host that has returned may take to report that its guests have ended. The start order can only
+// consider those instances afterwards. A host that has restarted its guests by itself never reports that.
+const reportLimit = 15 * time.Second
+
+// stepReturn is the last step of a shutdown, and the only step that can be canceled.
+const stepReturn = "return"
+
 // StepsBeforeServersStop is the number of a shutdown's steps that end while the servers still run.
 const StepsBeforeServersStop = 5
 
@@ -30,12 +37,15 @@ func (s *Service) shutdownSteps() []step {
 		{Name: "ceph", Title: "Stopping Ceph", Ask: s.stopOnAll(upkeep.StopCeph)},
 		{Name: "hosts", Title: "Turning the hosts off", Ask: s.powerOff(isHost)},
 		{Name: "servers", Title: "Turning the servers off", Ask: s.powerOff(isServer)},
-		{Name: "return", Title: "Waiting for the hosts to return", Ask: s.askWhoReturned, Do: admitReturned},
+		{Name: stepReturn, Title: "Waiting for the hosts to return", Ask: s.askWhoReturned, Do: admitReturned},
 	}
 }
 
+// awaited returns the machines that a shutdown expects to return.
+func (d *record) awaited() []Machine { return slices.Concat(d.Machines, d.Shutdown.StillOff) }
+
 func holdHosts(d *record, r *job.Run) error {
-	for _, m := range d.Machines {
+	for _, m := range d.awaited() {
 		if err := lifecycle.MarkShutdown(r.Tx, m.Host, r.Job.ID); err != nil {
 			return err
 		}
@@ -54,7 +64,7 @@ func releaseHosts(d *record, r *job.Run) error {
 
 // heldBy returns the hosts for which a job still waits. A later shutdown takes them over.
 func (d *record) heldBy(r store.Reader, id string) (held []Machine) {
-	for _, m := range d.Machines {
+	for _, m := range d.awaited() {
 		if h := store.Hosts.Get(r, m.Host); h != nil && h.Shutdown == id {
 			held = append(held, m)
 		}
@@ -130,16 +140,23 @@ func (s *Service) stopOnAll(stage upkeep.Stage) func(context.Context, *record, j
 			}
 		}
 
-		table := upkeep.TimetableFor(d.Shutdown.Within)
-		reserve := table.Clients
-		if stage == upkeep.StopCeph {
-			reserve = table.Hosts
-		}
+		reserve := reserveAfter(stage, upkeep.TimetableFor(d.Shutdown.Within))
 		if len(busy) > 0 && s.DB.Stale().Now().Before(d.Shutdown.End.Add(-reserve)) {
 			return nil, job.Wait("waiting for %s", someOf(busy))
 		}
 		return answers, nil
 	}
+}
+
+// reserveAfter returns how much of the limit must be left when a stage ends.
+func reserveAfter(stage upkeep.Stage, table upkeep.Timetable) time.Duration {
+	switch stage {
+	case upkeep.StopGuests: // killing the last guests takes a moment, and the next stage needs time too
+		return (table.Guests + table.Clients) / 2
+	case upkeep.StopClients:
+		return table.Clients
+	}
+	return table.Hosts
 }
 
 func logGuests(d *record, r *job.Run) error {
@@ -165,46 +182,94 @@ func (s *Service) powerOff(chosen func(Machine) bool) func(context.Context, *rec
 }
 
 func (s *Service) askWhoReturned(ctx context.Context, d *record, at job.Place) (any, error) {
-	return s.orderAll(ctx, d, at.Job, d.heldBy(at.View, at.Job), 0), nil
+	return s.orderAll(ctx, d, at.Job, d.awaited(), 0), nil
 }
 
-// admitReturned lets the hosts that have returned start their instances.
+// A fate is what a machine's answer says about it after the last order.
+type fate int
+
+const (
+	silent fate = iota
+	turningOff
+	stayedOn
+	booted
+)
+
+func (d *shutdownRecord) fateOf(m Machine, answers statuses, now time.Time) fate {
+	switch status := answers[m.Name]; {
+	case status == nil:
+		return silent
+	case status.Boot != d.Boots[m.Name]:
+		return booted
+	case status.StayedOn, status.Finished == 0 && now.After(d.End): // the latter has never received an order
+		return stayedOn
+	}
+	return turningOff
+}
+
+// admitReturned lets the hosts that have returned start their instances, and gives up on the others after returnLimit.
 func admitReturned(d *record, r *job.Run) error {
 	var missing []string
-	returned := false
 	for _, m := range d.heldBy(r, r.Job.ID) {
-		status := r.Found.(statuses)[m.Name]
-		switch {
-		case status != nil && status.Boot != d.Shutdown.Boots[m.Name]:
-			d.log("%s: has returned", m.Name)
-		case status != nil && (status.StayedOn || (status.Finished == 0 && r.Now().After(d.Shutdown.End))):
-			d.log("%s: was not turned off", m.Name)
-		default:
+		if !d.noteReturn(r, m) {
 			missing = append(missing, m.Name)
-			continue
-		}
-
-		returned = true
-		if err := lifecycle.MarkShutdown(r.Tx, m.Host, ""); err != nil {
+		} else if err := lifecycle.MarkShutdown(r.Tx, m.Host, ""); err != nil {
 			return err
 		}
 	}
+	if len(missing) == 0 {
+		r.Again = false
+		return nil
+	}
 
-	if returned && d.Shutdown.FirstReturn.IsZero() {
-		d.Shutdown.FirstReturn = r.Now()
+	// A host may boot while the others are still turning off. The time must not run during the outage that follows.
+	if d.Shutdown.FirstReturn.IsZero() && len(d.Shutdown.Seen) > 0 && !d.anyTurnsOff(r) {
+		d.Shutdown.FirstReturn, r.Again = r.Now(), true
 	}
 	switch first := d.Shutdown.FirstReturn; {
-	case len(missing) == 0:
-		return nil
-	case returned:
-		r.Again = true
+	case r.Again: // waiting would discard the changes
 		return nil
 	case first.IsZero() || r.Now().Sub(first) < returnLimit:
 		return job.Wait("waiting for %s", someOf(missing))
 	}
 
-	d.log("%s: not back %s after the first host, so recovery begins", someOf(missing), units.FormatDuration(returnLimit))
+	d.log("%s: not back %s after the first host, so no longer awaited", someOf(missing), units.FormatDuration(returnLimit))
 	return releaseHosts(d, r)
+}
+
+// noteReturn records that a host is back, and reports whether it may start its instances now. It sets r.Again if the step has
+// something to commit.
+func (d *record) noteReturn(r *job.Run, m Machine) bool {
+	fate := d.Shutdown.fateOf(m, r.Found.(statuses), r.Now())
+	if fate != booted && fate != stayedOn {
+		return false
+	}
+
+	if d.Shutdown.Seen == nil {
+		d.Shutdown.Seen = map[string]time.Time{}
+	}
+	if d.Shutdown.Seen[m.Name].IsZero() {
+		d.Shutdown.Seen[m.Name], r.Again = r.Now(), true
+	}
+
+	reported := store.Hosts.Get(r, m.Host).Up && liveGuests(r, m.Host) == 0
+	switch {
+	case fate == stayedOn:
+		d.log("%s: was not turned off", m.Name)
+	case reported || r.Now().Sub(d.Shutdown.Seen[m.Name]) >= reportLimit:
+		d.log("%s: has returned", m.Name)
+	default:
+		return false
+	}
+
+	r.Again = true
+	return true
+}
+
+func (d *record) anyTurnsOff(r *job.Run) bool {
+	return slices.ContainsFunc(d.Machines, func(m Machine) bool {
+		return d.Shutdown.fateOf(m, r.Found.(statuses), r.Now()) == turningOff
+	})
 }
 
 // someOf lists the first few names.

@@ -27,7 +27,7 @@ func (e *Engine) Loops() []reconcile.Loop {
 	}
 
 	jobs.Name = "operator job"
-	jobs.Workers = 1
+	jobs.Workers = 3 // a shutdown must not wait for the Ask of a maintenance or of an earlier shutdown
 	jobs.Timeout = 2 * askLimit
 	loop := jobs.Loop()
 	loop.Account = nil // the work is the cloud's
