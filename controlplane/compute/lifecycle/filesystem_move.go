@@ -31,6 +31,8 @@ func FileSystemStep(r store.Reader, id string, now time.Time, policy scheduler.P
 			return func(tx *store.Tx) error { return bringVolume(tx, v, to.ID) }
 		}
 
+	case h.Shutdown != "": // the host is expected back
+
 	case v.From != "":
 		if !h.Up { // the volume is being copied to h, which is down: abandon the copy, so that the source serves clients again
 			back := *v

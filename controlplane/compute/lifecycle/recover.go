@@ -35,7 +35,9 @@ func NeedsRecovery(r store.Reader, i *model.Instance, fenced func(host string) b
 		return false
 	}
 	if b.Phase >= model.PhaseEnded {
-		return b.Cause == model.EndFenced
+		// The guardian may have killed the guest during a shutdown, if the quorum was lost before the guest's release.
+		h := store.Hosts.Get(r, b.Host)
+		return b.Cause == model.EndFenced && (h == nil || h.Shutdown == "")
 	}
 	// An automatic restart that is not running yet also counts as guarded: either its host has not received it, or the
 	// host guards it before the guest runs. This does not hold once the servers have exempted the boot from the

@@ -99,3 +99,15 @@ func TestFileSystemMovesOnlyAfterItsServerHasStopped(t *testing.T) {
 		})
 	}
 }
+
+func TestFileSystemStaysOnItsHostDuringAShutdown(t *testing.T) {
+	inWorld(t, func(w *world) {
+		f := w.addFiles("nas")
+		w.changeHost("h1", func(h *model.Host) { h.Shutdown = "job-1" })
+		w.setUp("h1", false)
+		f.expectOn("h1", "h1", "while the host is expected back")
+
+		w.changeHost("h1", func(h *model.Host) { h.Shutdown = "" })
+		f.expectOn("h2", "h1", "when the host counts as failed")
+	})
+}
