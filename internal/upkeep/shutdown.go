@@ -17,7 +17,7 @@ type Stage int
 // The stages, in their order. A request without a stage only asks for the ShutdownStatus.
 const (
 	StopGuests  Stage = iota + 1
-	StopClients       // file servers, and Ceph's mount
+	StopClients       // file servers, and Ceph's mount and gateway
 	StopCeph
 	PowerOff
 )
