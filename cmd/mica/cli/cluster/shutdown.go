@@ -33,6 +33,8 @@ func shutdownCommand() *cobra.Command {
 	c.Flags().DurationVar(&in.Within, "within", 3*time.Minute, "time until the last machine is off, from 30s to 1h")
 	c.Flags().Bool("dry-run", false, "only show the plan")
 	c.Flags().Bool("or-this-machine", false, "if the servers do not begin the shutdown, turn off only this machine and its guests")
+	c.Flags().String("poweroff-command", "", "shell `command` with which --or-this-machine turns this machine off (default: systemctl poweroff)")
+	c.Flags().String("libvirt-socket", "", "`path` of the libvirt socket for --or-this-machine (default: the first standard path that exists)")
 	c.MarkFlagsMutuallyExclusive("dry-run", "or-this-machine")
 	return c
 }
