@@ -117,7 +117,8 @@ func (b *powerBench) wantHeld(want ...string) {
 			held = append(held, h.ID)
 		}
 	}
-	if slices.Sort(held); !slices.Equal(held, want) {
+	slices.Sort(held)
+	if !slices.Equal(held, want) {
 		b.t.Fatalf("recovery is suspended for %q, want %q", held, want)
 	}
 }

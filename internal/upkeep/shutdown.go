@@ -228,7 +228,8 @@ func (d taskDir) shutDown(ctx context.Context, o order) error {
 		limited, cancel := context.WithDeadline(ctx, later(o.PowerOffAt, time.Now().Add(5*time.Second)))
 		text, err := output(limited, append(o.StopGuests, "--within", max(time.Until(o.GuestsEnd), 0).Round(time.Millisecond).String())...)
 		cancel()
-		if guests = oneLine(text); err != nil {
+		guests = oneLine(text)
+		if err != nil {
 			guests = fmt.Sprintf("cannot stop the guests: %v", err)
 		}
 	}
