@@ -103,7 +103,8 @@ func (n *Network) checkAddresses() (key string, err error) {
 		}
 	}
 	if strings.EqualFold(n.Address, DHCP) {
-		if n.Address = DHCP; n.Gateway != "" {
+		n.Address = DHCP
+		if n.Gateway != "" {
 			return "gateway", errors.New("with dhcp, the gateway comes from DHCP too")
 		}
 		return "", nil

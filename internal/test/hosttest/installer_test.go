@@ -8,6 +8,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -64,23 +65,22 @@ func TestInstaller(t *testing.T) {
 		{"second machine", s.addHost}, {"shutdown", s.shutDown}, {"missing disk", s.bootDegraded}, {"stick again", s.bootStickAgain},
 		{"reinstall", s.reinstall},
 	} {
-		if began := time.Now(); selected.MatchString(step.name) {
+		if selected.MatchString(step.name) {
+			began := time.Now()
 			step.run(t)
 			t.Logf("the step %q took %.0f s", step.name, time.Since(began).Seconds())
 		}
 	}
 }
 
-// wire connects the machines' hubs. With restrict=on, they reach nothing outside themselves.
+// wire plugs the machines into a switch. Its third port leads to the test, and with restrict=on to nothing else.
 func (s *installation) wire(t *testing.T) {
-	a, b := testkit.FreeAddress(t), testkit.FreeAddress(t)
-	cable := func(own, other string) []string {
-		return []string{"-netdev", "socket,id=cable,localaddr=" + own + ",udp=" + other, "-netdev", "hubport,id=to-cable,hubid=0,netdev=cable"}
-	}
+	network := newSwitch(t)
 	outside := fmt.Sprintf("user,id=outside,restrict=on,ipv6=off,hostfwd=tcp:%[1]s-%[2]s:22,hostfwd=udp:%[1]s-%[2]s:9,hostfwd=tcp:%[3]s-%[2]s:8443,"+
 		"hostfwd=tcp:%[4]s-%[5]s:22,hostfwd=udp:%[4]s-%[5]s:9", s.first.Address, firstAddress, s.web, s.second.Address, secondAddress)
-	s.first.network = append(cable(a, b), "-netdev", outside, "-netdev", "hubport,id=to-outside,hubid=0,netdev=outside")
-	s.second.network = cable(b, a)
+	s.first.network = slices.Concat(network.plug(t, 0), network.plug(t, 1),
+		[]string{"-netdev", outside, "-netdev", "hubport,id=to-outside,hubid=1,netdev=outside"})
+	s.second.network = network.plug(t, 0)
 }
 
 func (s *installation) buildImage(t *testing.T) {

@@ -178,7 +178,8 @@ func (s *session) askDisks(in *installer.Install) error {
 func (s *session) askKeep(in *installer.Install) error {
 	return s.askUntil("Keep Mica's data, keys and settings, and replace only the system? (yes/no)", "yes", func(answer string) error {
 		answer = strings.ToLower(answer)
-		if in.KeepData = answer == "yes" || answer == "y"; !in.KeepData && answer != "no" && answer != "n" {
+		in.KeepData = answer == "yes" || answer == "y"
+		if !in.KeepData && answer != "no" && answer != "n" {
 			return errors.New("answer yes or no")
 		}
 		return nil
