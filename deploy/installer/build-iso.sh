@@ -54,7 +54,8 @@ mformat -C -i "$work/answers.img" -T 16384 -h 64 -s 32 -v MICA ::
 mcopy -i "$work/answers.img" "$here/example.yaml" ::example.yaml
 
 # With the offset, the label belongs to a partition too, and the other partitions can be mounted beside it.
-xorriso -report_about sorry -as mkisofs -quiet -o "$work/image" -volid MICA_INSTALLER -iso-level 3 -rational-rock -joliet \
+# Padding would become another partition, which Windows offers to format.
+xorriso -report_about sorry -as mkisofs -quiet -no-pad -o "$work/image" -volid MICA_INSTALLER -iso-level 3 -rational-rock -joliet \
     -partition_offset 16 --grub2-mbr "$base/bios/boot_hybrid.img" --mbr-force-bootable \
     -append_partition 2 0xef "$work/efi.img" -append_partition 3 0x01 "$work/answers.img" -appended_part_as_gpt \
     -iso_mbr_part_type 0FC63DAF-8483-4772-8E79-3D69D8477DE4 \
