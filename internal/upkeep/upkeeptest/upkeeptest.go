@@ -79,16 +79,25 @@ func New(t testing.TB, file string) Root {
 	return r
 }
 
-// Build returns a package whose /usr/bin/mica is a copy of a program. Each version has another configuration file.
-func Build(t testing.TB, version, program string) string {
+func needDpkgRoot(t testing.TB) {
 	// An older dpkg ignores DPKG_ROOT, and would install into this machine.
 	if exec.Command("sh", "-c", `dpkg --compare-versions "$(dpkg --robot --version)" ge 1.21.10`).Run() != nil {
 		testkit.Skip(t, "this test needs dpkg 1.21.10 or later")
 	}
+}
+
+// Build returns a package whose /usr/bin/mica is a copy of a program. Each version has another configuration file.
+func Build(t testing.TB, version, program string) string {
+	return BuildFor(t, runtime.GOARCH, version, program)
+}
+
+// BuildFor is Build for any architecture.
+func BuildFor(t testing.TB, arch, version, program string) string {
+	needDpkgRoot(t)
 
 	r := Root(t.TempDir())
 	r.Write(t, "tree/DEBIAN/control", fmt.Sprintf("Package: mica\nVersion: %s\nArchitecture: %s\nMaintainer: Mica maintainers\nDescription: a test\n with two lines\n",
-		version, runtime.GOARCH))
+		version, arch))
 	r.Write(t, "tree/DEBIAN/conffiles", "/"+Config+"\n")
 	r.Write(t, "tree/DEBIAN/postinst", "#!/bin/sh\n[ -z \"$2\" ] || systemctl try-restart mica.service\n")
 	r.Write(t, "tree/"+Config, "# of "+version+"\n")
