@@ -18,7 +18,12 @@ sources=/etc/apt/sources.list.d/mica.sources
 mkdir -p "$tree"/{DEBIAN,usr/share/keyrings,etc/apt/sources.list.d}
 
 for key; do
-    gpg --batch --list-keys -- "$key" > /dev/null # the export of an unknown key succeeds
+    # gpg would export nothing for an unknown name, and every match for a part of a name.
+    count=$(gpg --batch --with-colons --list-keys -- "$key" 2> /dev/null | grep -c '^pub:' || true)
+    if [ "$count" -ne 1 ]; then
+        echo "build-keyring-deb: machines must trust exactly the intended key, but \"$key\" names $count; see gpg --list-keys" >&2
+        exit 1
+    fi
     gpg --batch --export --export-options export-minimal -- "$key"
 done > "$tree$keyring"
 
@@ -36,7 +41,8 @@ cat > "$tree/DEBIAN/postinst" <<'SCRIPT'
 #!/bin/sh
 set -e
 data=$DPKG_ROOT/var/lib/mica
-if [ "$1" = configure ] && { [ -e "$data/servers.json" ] || [ -e "$data/agent/cluster.json" ]; }; then
+if [ "$1" != configure ] || ! [ -e "$DPKG_ROOT/usr/bin/mica" ]; then exit 0; fi
+if [ -e "$data/servers.json" ] || [ -e "$data/agent/cluster.json" ]; then
     install -D -m 644 "$DPKG_ROOT/usr/share/mica-archive-keyring/hold.pref" "$DPKG_ROOT/etc/apt/preferences.d/mica-cluster"
 fi
 SCRIPT

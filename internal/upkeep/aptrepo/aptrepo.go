@@ -24,8 +24,6 @@ const sourcesFile = "/etc/apt/sources.list.d/mica.sources"
 // Latest stands for the highest version in the repository.
 const Latest = "latest"
 
-var architectures = []string{"amd64", "arm64"}
-
 var versionPattern = regexp.MustCompile(`^v?\d[\w.+~]*$`)
 
 // IsVersion reports whether an argument names a version and not a file.
@@ -64,8 +62,7 @@ func Open(ctx context.Context) (_ *Index, err error) {
 		}
 	}()
 
-	// apt downloads as the user _apt.
-	if err := errors.Join(os.Chmod(x.dir, 0o755), os.MkdirAll(filepath.Join(x.dir, "lists/partial"), 0o755)); err != nil {
+	if err := x.configure(); err != nil {
 		return nil, err
 	}
 	if _, err := x.apt(ctx, "apt-get", "update", "--error-on=any"); err != nil {
@@ -79,6 +76,38 @@ func Open(ctx context.Context) (_ *Index, err error) {
 	}
 	return x, nil
 }
+
+// aptSettings overrides the machine's settings for its own sources: its hooks are not about this index, and apt refuses a
+// default release that no source has. The other settings, such as a proxy, still apply.
+const aptSettings = `
+#clear APT::Update;
+#clear APT::Default-Release;
+#clear APT::Architectures;
+APT::Architectures "amd64,arm64";
+Acquire::Languages "none";
+Dir::Etc::SourceParts "/dev/null";
+Dir::Etc::Preferences "/dev/null";
+Dir::Etc::PreferencesParts "/dev/null";
+Dir::State::Status "/dev/null";
+`
+
+// configure prepares the directory for apt.
+func (x *Index) configure() error {
+	if err := os.MkdirAll(x.downloads(), 0o755); err != nil {
+		return err
+	}
+
+	// apt downloads as the user _apt, which must reach the directory under any umask.
+	for _, dir := range []string{x.dir, filepath.Join(x.dir, "lists")} {
+		if err := os.Chmod(dir, 0o755); err != nil {
+			return err
+		}
+	}
+	return os.WriteFile(filepath.Join(x.dir, "apt.conf"), []byte(aptSettings), 0o600)
+}
+
+// downloads returns the directory that apt gives to the user _apt. In any other directory, apt would download as root.
+func (x *Index) downloads() string { return filepath.Join(x.dir, "lists/partial") }
 
 // Close deletes the list and the downloads.
 func (x *Index) Close() { _ = os.RemoveAll(x.dir) } // it is a temporary directory
@@ -126,7 +155,7 @@ func (x *Index) Download(ctx context.Context, p upkeep.Package) (string, error) 
 		return "", fmt.Errorf("cannot download Mica %s for %s: %w", p.Version, p.Arch, err)
 	}
 
-	path := filepath.Join(x.dir, fmt.Sprintf("mica_%s_%s.deb", strings.ReplaceAll(p.Version, ":", "%3a"), p.Arch))
+	path := filepath.Join(x.downloads(), fmt.Sprintf("mica_%s_%s.deb", strings.ReplaceAll(p.Version, ":", "%3a"), p.Arch))
 	got, err := upkeep.Inspect(ctx, path)
 	if err == nil && got != p {
 		err = fmt.Errorf("the repository's file for Mica %s on %s is not the package that its index lists", p.Version, p.Arch)
@@ -134,19 +163,17 @@ func (x *Index) Download(ctx context.Context, p upkeep.Package) (string, error) 
 	return path, err
 }
 
-// apt runs one of apt's programs on this index. The machine's other settings, such as a proxy, still apply.
+// apt runs one of apt's programs on this index.
 func (x *Index) apt(ctx context.Context, program string, args ...string) (string, error) {
-	for _, option := range []string{
-		"Dir::Etc::SourceList=" + inRoot(sourcesFile), "Dir::Etc::SourceParts=-", "Dir::Etc::Preferences=-", "Dir::Etc::PreferencesParts=-",
-		"Dir::State::Lists=" + filepath.Join(x.dir, "lists"), "Dir::State::Status=/dev/null", "Dir::Cache=" + x.dir,
-		"APT::Architectures=" + strings.Join(architectures, ","), "Acquire::Languages=none",
-	} {
-		args = append(args, "-o", option)
-	}
+	args = append(args,
+		"-c", filepath.Join(x.dir, "apt.conf"),
+		"-o", "Dir::Etc::SourceList="+inRoot(sourcesFile),
+		"-o", "Dir::State::Lists="+filepath.Join(x.dir, "lists"),
+		"-o", "Dir::Cache="+x.dir)
 
 	var out, said bytes.Buffer
 	c := exec.CommandContext(ctx, program, args...)
-	c.Dir, c.Stdout, c.Stderr = x.dir, &out, &said
+	c.Dir, c.Stdout, c.Stderr = x.downloads(), &out, &said
 	if err := c.Run(); err != nil {
 		return "", fmt.Errorf("%s: %w: %.600s", program, err, strings.Join(strings.Fields(said.String()), " "))
 	}
