@@ -154,7 +154,12 @@ func npmPackages(path string) (all []component, err error) {
 			continue
 		}
 
+		// npm can install one version in several places.
 		c := library("npm", place[at+len(folder):], p.Version)
+		if slices.ContainsFunc(all, func(other component) bool { return other.Ref == c.Ref }) {
+			continue
+		}
+
 		if encoded, ok := strings.CutPrefix(p.Integrity, "sha512-"); ok {
 			sum, err := base64.StdEncoding.DecodeString(encoded)
 			if err != nil {
