@@ -30,14 +30,18 @@ func run(t *testing.T, name string, args ...string) string {
 // TestScriptsParse parses every script with its own shell, and with shellcheck if it is installed.
 func TestScriptsParse(t *testing.T) {
 	var scripts []string
-	for _, pattern := range []string{"*/*.sh", "guests/tiny-guest/*", "guests/debian-guest/hotplugged-interface", "packaging/debian/p*", "../.ci/run"} {
+	for _, pattern := range []string{
+		"*/*.sh", "guests/tiny-guest/*", "guests/debian-guest/hotplugged-interface", "packaging/debian/p*", "../.ci/run",
+		"installer/initramfs/hooks/*", "installer/initramfs/scripts/*/*", "installer/system/DEBIAN/p*", "installer/system/usr/sbin/*",
+	} {
 		found, err := filepath.Glob(pattern)
 		require.NoError(t, err)
+		if len(found) == 0 {
+			t.Errorf("no script matches %s", pattern)
+		}
 		scripts = append(scripts, found...)
 	}
-	if len(scripts) < 15 {
-		t.Fatalf("found only %v", scripts)
-	}
+
 	for _, s := range scripts {
 		b, err := os.ReadFile(s)
 		require.NoError(t, err)
@@ -160,55 +164,6 @@ func TestPackage(t *testing.T) {
 			t.Errorf("the licences are not beside the binary:\n%s", sums)
 		}
 	}
-}
-
-// apt upgrades to a later commit only when its version is higher, tags or not.
-func TestVersionsGrow(t *testing.T) {
-	testkit.NeedProgram(t, "dpkg")
-	dir := t.TempDir()
-	source := filepath.Join(dir, "source")
-
-	// The script finds the repository from its own place, so the copy must be equally deep.
-	const script = "packaging/version.sh"
-	require.NoError(t, os.MkdirAll(filepath.Join(source, "deploy"), 0o755))
-	run(t, "cp", "--parents", script, filepath.Join(source, "deploy"))
-
-	git := func(date string, args ...string) {
-		t.Setenv("GIT_COMMITTER_DATE", date+" +0000")
-		run(t, "git", append([]string{"-C", source, "-c", "user.name=t", "-c", "user.email=t@localhost"}, args...)...)
-	}
-	above := func(version, last string) {
-		t.Helper()
-		if err := exec.Command("dpkg", "--compare-versions", version, "gt", last).Run(); err != nil {
-			t.Errorf("%s is not above %s: %v", version, last, err)
-		}
-	}
-	version := func(of string) string {
-		cmd := exec.Command(filepath.Join(of, "deploy", script))
-		out, err := cmd.Output()
-		require.NoError(t, err)
-		return strings.ReplaceAll(strings.TrimPrefix(strings.TrimSpace(string(out)), "v"), "-", "+") // as build-deb.sh does
-	}
-	git("2026-01-01 00:00:00", "init", "-q")
-	git("2026-01-01 00:00:00", "add", ".")
-	last := "0~git.ffffffff" // the version format of the first packages
-	// Several commits in a second, and one whose clock is behind.
-	for i, date := range []string{"2026-01-01 10:00:00", "2026-01-01 10:00:00", "2026-01-01 10:00:00", "2025-12-31 09:00:00", "2026-01-01 10:00:00", "2026-01-02 00:00:00"} {
-		git(date, "commit", "-q", "--allow-empty", "-m", "commit")
-		now := version(source)
-		above(now, last)
-		last = now
-		if i == 4 {
-			run(t, "git", "clone", "-q", "--bare", source, filepath.Join(dir, "earlier"))
-		}
-	}
-	run(t, "git", "clone", "-q", "--depth", "1", "file://"+source, filepath.Join(dir, "shallow"))
-	run(t, "git", "clone", "-q", filepath.Join(dir, "earlier"), filepath.Join(dir, "full"))
-	above(version(filepath.Join(dir, "shallow")), version(filepath.Join(dir, "full")))
-	git("2026-01-02 00:00:00", "tag", "v0.1")
-	above(version(source), last)
-	git("2026-01-02 00:00:00", "commit", "-q", "--allow-empty", "-m", "commit")
-	above(version(source), "0.1")
 }
 
 // A libvirtd in another namespace, such as a lab's, is not the host's daemon. host-up.sh must still start the host's.

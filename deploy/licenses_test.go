@@ -4,7 +4,6 @@ import (
 	"archive/zip"
 	"bytes"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -88,23 +87,20 @@ func TestLicensesAreCollected(t *testing.T) {
 }
 
 func TestNoPackageWithoutAllLicenses(t *testing.T) {
-	refused := func(binary, want string) {
+	noPackage := func(binary, want string) {
 		t.Helper()
 		dist := t.TempDir()
-		out, err := exec.Command("./packaging/build-deb.sh", binary, dist, "1.0").CombinedOutput()
-		if err == nil || !strings.Contains(string(out), want) {
-			t.Errorf("want an error with %q, got %v:\n%s", want, err, out)
-		}
+		refused(t, want, "./packaging/build-deb.sh", binary, dist, "1.0")
 		if left, err := os.ReadDir(dist); err != nil || len(left) > 0 {
 			t.Errorf("the failed build left %v, %v", left, err)
 		}
 	}
 
 	binary := standIn(t, map[string]string{"NOTICE": "a notice", "copied/LICENSE": "the licence of copied code"})
-	refused(binary, library+" has no licence file")
+	noPackage(binary, library+" has no licence file")
 
 	t.Setenv("GOMODCACHE", t.TempDir())
-	refused(binary, library+" is not in the module cache")
+	noPackage(binary, library+" is not in the module cache")
 
-	refused("/bin/true", "it must be a Go program")
+	noPackage("/bin/true", "it must be a Go program")
 }

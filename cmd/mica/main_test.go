@@ -159,14 +159,20 @@ func TestDurationsAcceptDaysAndWeeks(t *testing.T) {
 }
 
 func TestBuiltVersion(t *testing.T) {
-	for _, c := range []struct{ name, linked, module, want string }{
-		{"go install of a tag", "dev", "v1.2.0", "v1.2.0"},
-		{"go install of a commit", "dev", "v0.0.0-20261226044849-70a4567a1b2c", "v0.0.0-20261226044849-70a4567a1b2c"},
-		{"make build", "v1.2-3-g70a4567", "v1.2.1-0.20261226044849-70a4567a1b2c", "v1.2-3-g70a4567"},
-		{"source archive", "dev", "(devel)", "dev"},
-		{"no module", "dev", "", "dev"},
+	last := strings.TrimSpace(release)
+	checkout := &debug.BuildInfo{Settings: []debug.BuildSetting{{Key: "vcs.revision", Value: "70a4567a1b2c3d4e"}}}
+
+	for _, c := range []struct {
+		name, linked string
+		info         *debug.BuildInfo
+		want         string
+	}{
+		{"make build", "1.2.0", checkout, "1.2.0"},
+		{"go build in a checkout", "", checkout, last + "+dev.g70a4567a1"},
+		{"go install, or a source archive", "", &debug.BuildInfo{}, last + "+dev"},
+		{"no build information", "", nil, last + "+dev"},
 	} {
-		if got := builtVersion(c.linked, &debug.BuildInfo{Main: debug.Module{Version: c.module}}); got != c.want {
+		if got := builtVersion(c.linked, c.info); got != c.want {
 			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
 		}
 	}

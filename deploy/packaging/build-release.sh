@@ -1,6 +1,6 @@
 #!/bin/bash
 # Builds the files of a release from a clean checkout: the packages and programs for all platforms, a bill of materials, and
-# their checksums. Two builds of one commit with the same release of Go give the same files.
+# their checksums. Two builds of one commit with the same releases of Go and dpkg give the same files.
 #
 #   deploy/packaging/build-release.sh OUTDIR [KEY]      KEY names a secret key of gpg, which signs the checksums
 #
@@ -21,6 +21,8 @@ if [ -n "$key" ]; then "$here/sign.sh" check "$key"; fi
 if [ -e .git ]; then
     if [ -n "$(git status --porcelain)" ]; then fail "the checkout has changes, so nobody could build the same files; commit or remove them"; fi
     if [ "$(git rev-parse --is-shallow-repository)" = true ]; then fail "the version needs the whole history; run: git fetch --unshallow"; fi
+else
+    echo "build-release: this is not a git checkout, so the files get the last release's number, whichever commit this is" >&2
 fi
 version=$("$here/version.sh")
 
@@ -29,7 +31,7 @@ trap 'rm -rf "$work"' EXIT
 
 # Nothing in the environment or in `go env -w` may change the result. An empty value would not override the latter.
 export CGO_ENABLED=0 GOFLAGS='-trimpath -buildvcs=false' GOAMD64=v1 GOARM64=v8.0 GOFIPS140=off GOWORK=off LC_ALL=C
-unset GOOS GOARCH GOEXPERIMENT GODEBUG
+unset GOOS GOARCH GOEXPERIMENT GODEBUG SOURCE_DATE_EPOCH MICA_DEB_COMPRESSION DPKG_DEB_COMPRESSOR_LEVEL
 if [ -n "$("$go" env GOEXPERIMENT)" ]; then fail "GOEXPERIMENT is set; run: go env -u GOEXPERIMENT"; fi
 
 build() { GOOS=linux GOARCH=$1 "$go" build -ldflags "-s -w -X main.version=$version" -o "$work/mica-$1" ./cmd/mica; }
@@ -59,6 +61,7 @@ sha256sum -- * > "$work/SHA256SUMS"
 mv "$work/SHA256SUMS" .
 if [ -n "$key" ]; then
     "$here/sign.sh" detached "$key" SHA256SUMS SHA256SUMS.asc
+    gpg --batch --armor --export -- "$key" > mica-archive-key.asc
 else
     echo "build-release: the checksums are NOT signed; to sign them, add KEY=FINGERPRINT" >&2
 fi

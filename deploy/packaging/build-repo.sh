@@ -28,12 +28,16 @@ trap 'rm -rf "$work"' EXIT
 pool_name() { dpkg-deb --show --showformat='${Package}_${Version}_${Architecture}.deb' "$1"; }
 
 # Machines and mirrors keep what they have downloaded, so a published version must never change.
+mkdir "$work/pool"
 for package; do
     if ! [ -f "$package" ]; then fail "$package does not exist; run make release first"; fi
-    published=$repo/pool/$(pool_name "$package")
-    if [ -e "$published" ] && ! cmp -s "$package" "$published"; then
-        fail "$published exists with other content; a changed package needs a new version"
-    fi
+    name=$(pool_name "$package")
+    for other in "$repo/pool/$name" "$work/pool/$name"; do
+        if [ -e "$other" ] && ! cmp -s "$package" "$other"; then
+            fail "$package differs from another $name; a changed package needs a new version"
+        fi
+    done
+    install -m 644 "$package" "$work/pool/$name"
 done
 
 "$here/build-keyring-deb.sh" "$work/keyring.deb" "$url" "$key" ${MICA_NEXT_KEY:+"$MICA_NEXT_KEY"}
@@ -55,16 +59,14 @@ if [ -e "$current" ]; then
     fi
 fi
 
-for package in "$@" "$work/keyring.deb"; do
-    install -m 644 "$package" "$work/package"
-    mv "$work/package" "$repo/pool/$(pool_name "$package")"
-done
+install -m 644 "$work/keyring.deb" "$work/pool/$(pool_name "$work/keyring.deb")"
+mv "$work"/pool/* "$repo/pool/"
 
 cd "$repo"
 dist=$work/stable
 for arch in amd64 arm64; do
     mkdir -p "$dist/main/binary-$arch"
-    apt-ftparchive --arch "$arch" packages pool > "$dist/main/binary-$arch/Packages"
+    apt-ftparchive --arch "$arch" --no-md5 --no-sha1 packages pool > "$dist/main/binary-$arch/Packages"
     gzip -9nk "$dist/main/binary-$arch/Packages"
 done
 
