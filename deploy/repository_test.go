@@ -174,7 +174,7 @@ func TestKeyRotation(t *testing.T) {
 	require.NoError(t, os.Remove(repo.Path("mica-archive-keyring.deb")))
 	repo.Key = upkeeptest.NewKey(t, "third key")
 	repo.Publish(t)
-	refused(t, "is not signed", "apt-get", "update")
+	refused(t, "signature verification", "apt-get", "update", "--error-on=any")
 	late.AddRepository(t, repo)
 	run(t, "apt-get", "update", "--error-on=any")
 }
