@@ -19,6 +19,8 @@ var (
 	waitingCall = regexp.MustCompile(`^(backoff\..*(Poll|Follow|Sleep)|time\.(Sleep|After|Tick|NewTicker|NewTimer)|exec\.Command(Context)?)$`)
 	// describingCall matches the calls that give the activity line a text, or that leave the terminal to other output.
 	describingCall = regexp.MustCompile(`\b(SetActivity|BeginActivity|BeginWait|LendTerminal|PauseActivity)$`)
+	// servesTerminalOwner matches the files of commands that own the terminal.
+	servesTerminalOwner = regexp.MustCompile(`^cli/(instance/exec|install/|firstrun/)`)
 )
 
 // undescribedWaits has the functions that wait without a text for the activity line, with the reasons.
@@ -39,8 +41,7 @@ var undescribedWaits = map[string]string{
 func TestEveryWaitSaysWhatItWaitsFor(t *testing.T) {
 	found := map[string]bool{}
 	visit := func(path string, _ fs.DirEntry, err error) error {
-		// The files of `mica exec` serve a command that owns the terminal.
-		if err != nil || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") || strings.HasPrefix(path, "cli/instance/exec") {
+		if err != nil || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") || servesTerminalOwner.MatchString(path) {
 			return err
 		}
 		file, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.SkipObjectResolution)

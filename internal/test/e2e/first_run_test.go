@@ -239,7 +239,8 @@ func TestFirstRunCreatesACloud(t *testing.T) {
 	r, err := m.web.Do(signIn)
 	require.NoError(t, err)
 	defer r.Body.Close()
-	if text, _ := io.ReadAll(r.Body); r.StatusCode != http.StatusOK {
+	if r.StatusCode != http.StatusOK {
+		text, _ := io.ReadAll(r.Body)
 		t.Errorf("the password does not sign in: %s %s", r.Status, text)
 	}
 

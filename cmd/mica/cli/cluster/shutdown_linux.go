@@ -61,6 +61,7 @@ func shutDownCloudOrMachine(cmd *cobra.Command, in maintenance.ShutdownRequest) 
 
 // requestShutdown starts the job, and gives up at a deadline. It tries again meanwhile, because the leader may just have lost power.
 func requestShutdown(cmd *cobra.Command, in maintenance.ShutdownRequest, deadline time.Time, begun func() bool) (j maintenance.Job, err error) {
+	defer cli.BeginActivity("Asking the servers to shut the cloud down")()
 	defer cli.Limit(cmd, time.Until(deadline))()
 	for {
 		next, failure := cli.Post[maintenance.Job](cmd, adminapi.PathShutdown, in)

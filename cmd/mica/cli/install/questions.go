@@ -37,6 +37,7 @@ func (s *session) say(format string, args ...any) { cli.Printf(s.cmd, format+"\n
 
 func (s *session) ports() []installer.Port {
 	if s.portsRead == nil {
+		s.say("Looking for network ports...")
 		s.portsRead = s.readPorts()
 	}
 	return s.portsRead
