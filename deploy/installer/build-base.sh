@@ -12,6 +12,7 @@
 #   packages.txt          each package with its version, its source package, and the sources that are compiled into it
 #   sources.list          the apt sources that the packages came from, for collect-sources.sh
 set -euo pipefail
+PATH=$PATH:/usr/sbin:/sbin # su without a dash keeps the user's PATH
 out=${1:?usage: build-base.sh DIRECTORY}
 suite=trixie
 components='main non-free-firmware'
