@@ -73,6 +73,7 @@ export const words = {
   shortcuts: "Shortcuts",
   menu: "Menu",
   regions: (n: number) => `Showing ${count(n)} regions`,
+  userMenu: (name: string) => `Signed in as ${name}`,
   signedIn: (user: string, account: string) => `Signed in as ${user} in the account ${account}`,
   operatorOnly: "Only the root user of the operator account can use this page.",
   teachersOnly: "Only the operator and teachers can use this page.",

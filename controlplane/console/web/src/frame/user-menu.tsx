@@ -25,9 +25,11 @@ export function UserMenu({ session, pages }: { session: Session; pages: readonly
   const links = pages.filter((p) => p.group === "My account" || p.group === "Help").map((p) => ({ name: p.title, to: p.addresses[0] }));
   const signOut = { name: words.signOut, run: () => void json("session", "DELETE").then(() => cloud.end()) };
   const name = <span class="cut p2">{person !== account && <><bdi>{person}</bdi> · </>}<b><bdi>{account}</bdi></b></span>;
+  // Speech input needs the visible text in the button's name.
+  const label = words.userMenu(person === account ? account : `${person} · ${account}`);
 
   return (
-    <Menu label={words.signedIn(session.user, account)} text={<><Icon of={CircleUser} />{name}</>} items={[...links, signOut]}>
+    <Menu label={label} text={<><Icon of={CircleUser} />{name}</>} items={[...links, signOut]}>
       <ThemeChoice />
       <p class="faint">{words.signedIn(session.user, session.account)}</p>
     </Menu>

@@ -1,1 +1,0 @@
-import{a}from"/console/part-ZRYOXQQO.js";import"/console/part-ZQIQWGQJ.js";import"/console/part-J7HZYZOC.js";import"/console/part-NM63CVAB.js";import"/console/part-63KWJ56E.js";export{a as migrateForm};

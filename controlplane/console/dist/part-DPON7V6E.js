@@ -1,1 +1,0 @@
-import{c as a,d as b,e as c}from"/console/part-ZFPNK4LN.js";import"/console/part-5V3B46NS.js";import"/console/part-V2P2ASIV.js";import"/console/part-Q3Q3DKFW.js";import"/console/part-QVKH3EGS.js";import"/console/part-J7HZYZOC.js";import"/console/part-NM63CVAB.js";import"/console/part-63KWJ56E.js";export{c as bucketFailoverForm,a as failoverForm,b as failoverRemedy};

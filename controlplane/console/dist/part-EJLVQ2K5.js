@@ -1,1 +1,0 @@
-import{d as m,h as i}from"/console/part-P5F3EVOY.js";import{b as s,c as t}from"/console/part-6VRM24MI.js";import"/console/part-NM63CVAB.js";import"/console/part-63KWJ56E.js";var l=s("file system",e=>i(e),e=>({id:e.FileSystemId,name:e.Name||e.FileSystemId,more:t(e.Tags),to:m(e)}));export{l as fileSystems};

@@ -1,1 +1,0 @@
-import{a as t}from"/console/part-3YJWKUA3.js";import{b as o,d as r}from"/console/part-6VRM24MI.js";import"/console/part-NM63CVAB.js";import"/console/part-63KWJ56E.js";var n=o("event rule",t,e=>({...r(e.Name),more:e.Description??""}));export{n as eventRules};

@@ -1,1 +1,0 @@
-import{c as m,e as a}from"/console/part-N2IDF2KY.js";import{b as t,c as r,d as o}from"/console/part-6VRM24MI.js";import"/console/part-NM63CVAB.js";import"/console/part-63KWJ56E.js";var p=t("secret",a,e=>({...o(e.Name),more:`${e.Description??""} ${r(e.Tags)}`,to:m(e)}));export{p as secrets};

@@ -1,1 +1,0 @@
-import{b as t}from"/console/part-2A7MA6Y7.js";import{a}from"/console/part-J7HZYZOC.js";var h=({of:r,text:e})=>a("data",{class:"row share",value:r,children:[a(t,{share:Math.max(0,r)}),e??`${Math.floor(r*100)}%`]});export{h as a};

@@ -1,1 +1,0 @@
-import{a,b,c,d,e,f}from"/console/part-OL5QTV4X.js";import"/console/part-TB5D73D3.js";import"/console/part-ZDWZBJXC.js";import"/console/part-IBKNAOD4.js";import"/console/part-J7HZYZOC.js";import"/console/part-NM63CVAB.js";import"/console/part-63KWJ56E.js";export{e as cloneForm,d as failbackForm,f as imageForm,c as rollbackForm,a as showProgress,b as snapshotForm};

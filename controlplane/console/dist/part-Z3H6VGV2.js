@@ -1,1 +1,0 @@
-import{a as n,b as t,e as i,h as a}from"/console/part-RVD4NH4C.js";import{a as s,b as r,d as o}from"/console/part-6VRM24MI.js";import"/console/part-NM63CVAB.js";import"/console/part-63KWJ56E.js";var f=r("instance scan",e=>i(e),({resourceId:e},c)=>({...o(`Findings of ${n(e)}`),to:t(c,e)})),l=s("advisory feed",a,e=>o(e.release));export{l as advisoryFeeds,f as scans};

@@ -1,1 +1,0 @@
-import{a,b}from"/console/part-3YCMNFIT.js";import"/console/part-OTJ7YGDY.js";import"/console/part-Q3Q3DKFW.js";import"/console/part-J7HZYZOC.js";import"/console/part-NM63CVAB.js";import"/console/part-63KWJ56E.js";export{a as restoreForm,b as restoreInstanceForm};
