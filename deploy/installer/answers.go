@@ -80,6 +80,9 @@ func Parse(text []byte, checkSettings SettingsCheck) (*File, error) {
 	}
 
 	f := &File{root: root, Digest: fmt.Sprintf("%.10x", sha256.Sum256(text))}
+	if disks := userdoc.Get(root, "disks"); !userdoc.IsNull(disks) && (disks.Kind != userdoc.Sequence || slices.ContainsFunc(disks.Content, isScalar)) {
+		return nil, f.errorAt(errors.New("name disks as in [{serial: S4EW123}], because names such as /dev/sda change between boots"), "disks")
+	}
 	if err := userdoc.Decode(root, &f.Answers); err != nil {
 		return nil, err
 	}
@@ -90,6 +93,8 @@ func Parse(text []byte, checkSettings SettingsCheck) (*File, error) {
 	}
 	return f, f.readSettings(checkSettings)
 }
+
+func isScalar(n *userdoc.Node) bool { return n.Kind == userdoc.Scalar }
 
 // errorAt returns an error about the value at a path of keys and indexes, or about its closest parent that the file has.
 func (f *File) errorAt(err error, path ...any) error {

@@ -26,7 +26,7 @@ func TestMistakesNameTheirLine(t *testing.T) {
 	for text, want := range map[string]string{
 		"disk: [{serial: A}]":                            "line 3: ",
 		"hostname: h2":                                   "line 3",
-		"disks: [/dev/sda]":                              "line 3: ",
+		"disks: [/dev/sda]":                              "line 3: name disks as in",
 		"disks:\n- serial: A\n- {}":                      "line 5: name a disk by either",
 		"disks:\n- serial: A\n- serial: B\n- serial: C":  "line 6: name one disk, or two",
 		"erase: true":                                    "line 3: erase applies only",

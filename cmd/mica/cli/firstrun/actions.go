@@ -252,6 +252,9 @@ const firstInstance = "first"
 
 func (p *page) launch(ctx context.Context, t *task) error {
 	if t.form.Text("image") != "test" {
+		if err := p.mica(ctx, t, nil, "image", "get", "debian/13"); err != nil {
+			return errors.New("cannot download Debian. Check this machine's gateway and name server, or launch the test guest. The details are below")
+		}
 		return p.mica(ctx, t, nil, "launch", "debian/13", firstInstance)
 	}
 

@@ -54,7 +54,9 @@ func Command() *cobra.Command {
 const (
 	runDir    = "/run/mica-first-run"
 	issueFile = "/etc/issue.d/mica.issue" // agetty shows it above the login prompt
-	unitDir   = "/etc/systemd/system"
+	// consoleIssueFile stays when the page has ended.
+	consoleIssueFile = "/etc/issue.d/mica-console.issue"
+	unitDir          = "/etc/systemd/system"
 	// movedMark, in installer.FirstRunDir, says that Mica may be running on another port.
 	movedMark = "moved"
 )
@@ -250,12 +252,27 @@ func (p *page) finish(ctx context.Context) (err error) {
 		defer close(p.done)
 		p.mu.Lock()
 		p.ending = true
+		hasConsole := p.outcome != joined
 		p.mu.Unlock()
 
+		if hasConsole {
+			p.showConsoleAddress()
+		}
 		_ = p.listener.Close() // it is closed only here
 		err = p.end(ctx)
 	})
 	return err
+}
+
+// showConsoleAddress leaves a line on the screen. agetty replaces \4 with the machine's current address.
+func (p *page) showConsoleAddress() {
+	cfg, err := p.settings()
+	if err != nil {
+		return
+	}
+	if host, port, _ := net.SplitHostPort(cfg.Listen); port != "" && settings.IsWildcard(host) {
+		_ = atomicfile.Write(p.path(consoleIssueFile), []byte("Mica's console is at https://\\4:"+port+"\n\n"), 0o644) // it is only a hint
+	}
 }
 
 // end deletes the page's files, and restarts Mica if it has been moved to another port.

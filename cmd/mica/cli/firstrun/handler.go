@@ -61,7 +61,13 @@ func (p *page) handler(ctx context.Context) http.Handler {
 	action := func(name, title string, result outcome, do func(context.Context, *task, *http.Request) error) {
 		mux.Handle("POST /"+name, p.admitted(func(w http.ResponseWriter, r *http.Request) {
 			t := &task{title: title, form: form(r.PostForm)}
-			p.begin(ctx, t, result, func(ctx context.Context, t *task) error { return do(ctx, t, r) })
+			if p.begin(ctx, t, result, func(ctx context.Context, t *task) error { return do(ctx, t, r) }) {
+				// A refused value is shown at once, without a page of progress before it.
+				select {
+				case <-t.ended:
+				case <-time.After(time.Second):
+				}
+			}
 			http.Redirect(w, r, "/?"+name, http.StatusSeeOther)
 		}))
 	}

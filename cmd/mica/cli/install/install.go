@@ -141,6 +141,7 @@ func runOnImage(cmd *cobra.Command) error {
 	if err == nil || cmd.Context().Err() != nil {
 		return nil
 	}
+	s.otherInstalls = nil
 	s.say("\nStopped: %v.", err)
 	if _, err := s.ask("Press Enter to start over.", ""); err == nil {
 		_ = os.Remove(failedFile) // somebody wants another attempt
@@ -158,7 +159,7 @@ func (s *session) attempt() error {
 	if s.disks, err = installer.ReadDisks(ctx); err != nil {
 		return err
 	}
-	s.readPorts, s.hasKVM = awaitPorts, installer.HasKVM()
+	s.readPorts, s.hasKVM, s.otherInstalls = awaitPorts, installer.HasKVM(), s.followOtherConsole
 	s.listDisks()
 
 	name, text, err := installer.FindAnswers(ctx, s.disks)
@@ -175,9 +176,13 @@ func (s *session) attempt() error {
 		}
 	}
 
-	if err := s.interview(in); err != nil {
+	err = s.interview(in)
+	if s.overtaken {
+		return errOtherConsole
+	} else if err != nil {
 		return notWritten(err)
 	}
+	s.otherInstalls = nil // this console takes the lock now
 	if _, err := os.Stat(failedFile); err == nil && s.asked == 0 {
 		return errors.New("an earlier attempt has failed; see " + installer.LogFile)
 	}
@@ -223,6 +228,9 @@ func (s *session) followOtherConsole() (followed bool) {
 			_ = lock.Close()
 		}
 		busy := errors.Is(err, filelock.ErrLocked)
+		if busy && !followed {
+			s.say("The installation runs on another console.")
+		}
 		if text, _ := os.ReadFile(progressFile); (busy || followed) && len(text) > shown {
 			cli.Printf(s.cmd, "%s", text[shown:])
 			shown = len(text)
@@ -241,7 +249,6 @@ func (s *session) install(in *installer.Install) error {
 		own, err = filelock.Try(lockFile, os.O_RDWR|os.O_CREATE)
 	}
 	if errors.Is(err, filelock.ErrLocked) {
-		s.say("The installation runs on another console.")
 		s.followOtherConsole()
 		return errOtherConsole
 	} else if err != nil {
@@ -274,7 +281,10 @@ func (s *session) install(in *installer.Install) error {
 	}
 
 	report("\nMica is installed. The machine restarts, and its screen then shows the next step. You can remove the stick then.")
-	if err := exec.Command("systemctl", "reboot").Run(); err != nil {
+
+	// The disks are unmounted. An orderly shutdown would only report that it cannot unmount the stick, which it runs from.
+	time.Sleep(5 * time.Second) // to read the message
+	if err := exec.Command("systemctl", "reboot", "--force").Run(); err != nil {
 		return fmt.Errorf("restart the machine yourself: %w", err)
 	}
 	<-s.cmd.Context().Done()

@@ -91,10 +91,10 @@ func TestOnlyAConfirmationErases(t *testing.T) {
 func TestCheckUsesMicasOwnSettings(t *testing.T) {
 	for text, want := range map[string]string{
 		"hostname: h1\nmica:\n  zones: [a, b]\n  quota: {buckets: 8}\n": "will ask for: the disks, the network, root's password, a confirmation.",
-		"mica:\n  zones: [a]\n  regoin: eu-central-1\n":               "line 3: ",
-		"mica:\n  zones: [a]\n  host-lease: 90\n":                     "line 3: ",
-		"mica:\n  zones: [a]\n  public-pool: everything\n":            "line 3: ",
-		"mica:\n  join: 10.0.0.1\n  token: cut-off\n":                 "line 3: ",
+		"mica:\n  zones: [a]\n  regoin: eu-central-1\n":                 "line 3: ",
+		"mica:\n  zones: [a]\n  host-lease: 90\n":                       "line 3: ",
+		"mica:\n  zones: [a]\n  public-pool: everything\n":              "line 3: ",
+		"mica:\n  join: 10.0.0.1\n  token: cut-off\n":                   "line 3: ",
 	} {
 		path := filepath.Join(t.TempDir(), "answers.yaml")
 		require.NoError(t, os.WriteFile(path, []byte(text), 0o600))

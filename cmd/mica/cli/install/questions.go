@@ -29,6 +29,10 @@ type session struct {
 	hasKVM    bool
 	readPorts func() []installer.Port
 	portsRead []installer.Port
+
+	// otherInstalls waits for an installation on another console, and reports whether there was one. It may be nil.
+	otherInstalls func() bool
+	overtaken     bool
 }
 
 var errCanceled = errors.New("you have not confirmed")
@@ -48,6 +52,9 @@ func (s *session) ask(question, fallback string) (string, error) {
 	cli.Printf(s.cmd, "%s%s ", question, strings.TrimSuffix(" ["+fallback+"]", " []"))
 	line, err := cli.Interruptible(s.cmd, func() (string, error) { return s.input.ReadString('\n') })
 	s.asked++
+	if s.otherInstalls != nil && s.otherInstalls() {
+		s.overtaken, err = true, errOtherConsole
+	}
 	return cmp.Or(strings.TrimSpace(line), fallback), err
 }
 
@@ -168,7 +175,12 @@ func (s *session) askDisks(in *installer.Install) error {
 	if len(usable) == 0 {
 		return errors.New("this machine has no usable disk; if its firmware has the SATA mode RAID, change that to AHCI")
 	}
-	return s.askUntil("Number of the disk to install on, or two numbers for a mirror:", "", func(answer string) (err error) {
+
+	question, fallback := "Number of the disk to install on, or two numbers for a mirror:", ""
+	if len(usable) == 1 {
+		question, fallback = "Number of the disk to install on:", "1"
+	}
+	return s.askUntil(question, fallback, func(answer string) (err error) {
 		if in.Chosen, err = pick(answer, usable); err != nil {
 			return err
 		}
@@ -300,8 +312,8 @@ func (s *session) askAddress(n *installer.Network) error {
 
 	own := netip.MustParsePrefix(n.Address) // try has checked it
 	first := own.Masked().Addr().Next()
-	usual := cli.Either(first == own.Addr(), "none", first.String()+" "+first.String())
-	return s.askUntil("Gateway and name servers, or none:", usual, func(answer string) error {
+	usual := cli.Either(first == own.Addr(), "none", first.String())
+	return s.askUntil("Gateway, or none. If it is not your name server, add that after a space:", usual, func(answer string) error {
 		addresses := strings.Fields(strings.ReplaceAll(answer, ",", " "))
 		if strings.EqualFold(answer, "none") || len(addresses) == 0 {
 			return nil
