@@ -22,7 +22,7 @@ func TestAGuestSeesAmazonsFirmware(t *testing.T) {
 	r.shell(t, s, "DMI=/sys/firmware/dmi/tables/DMI; cd /sys/class/dmi/id")
 	r.shell(t, s, "PS1=") // a line that wraps has another echo
 	for command, want := range map[string]string{
-		"echo $(cat *_vendor)":                                  strings.TrimSpace(strings.Repeat("Amazon EC2 ", 4)),
+		"echo $(cat *_vendor)": strings.TrimSpace(strings.Repeat("Amazon EC2 ", 4)),
 		"echo $(head -c 3 product_uuid) $(cat board_asset_tag)": "ec2 " + s.Instance,
 
 		// The firmware's table is the first. Bit 4 of its byte 19 means "virtual machine".

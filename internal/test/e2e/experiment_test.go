@@ -117,12 +117,12 @@ func TestExperimentCommands(t *testing.T) {
 	m.CLI("experiment", "create", "copy", "--file", file)
 	m.CLI("experiment", "create", "empty", "--fault", "reboot", "--tag", "app=none")
 	for command, want := range map[string]string{
-		"start empty --yes":                                  "failed: The target Instances is empty",
-		"start copy":                                         "add --yes",
-		"start other --yes":                                  `no experiment template is named "other"`,
-		"show EXP1":                                          `The experiment "EXP1" does not exist`,
-		"create copy --file " + file:                         "already exists",
-		"create a --fault stop":                              "either --tag or --target",
+		"start empty --yes":          "failed: The target Instances is empty",
+		"start copy":                 "add --yes",
+		"start other --yes":          `no experiment template is named "other"`,
+		"show EXP1":                  `The experiment "EXP1" does not exist`,
+		"create copy --file " + file: "already exists",
+		"create a --fault stop":      "either --tag or --target",
 		"create a --fault stop --tag a=b --count 0":          "selection mode",
 		"create a --fault stop --tag a=b --role other":       "GetRole: NoSuchEntity",
 		"create a --fault terminate --tag a=b --duration 1m": "does not apply",
