@@ -4,9 +4,9 @@ import (
 	"crypto/ed25519"
 	"crypto/rand"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
-	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -28,7 +28,7 @@ type emptyMachine struct {
 	mac     string
 	disks   []string // their serial numbers
 	network []string // QEMU's arguments, which connect the hub 0
-	serial  net.Conn
+	serial  *os.File
 	ended   chan error
 }
 
@@ -101,8 +101,7 @@ func (m *emptyMachine) qemuArguments(w wiring) []string {
 		args = []string{"-accel", "kvm", "-cpu", "host", "-smp", "2"}
 	}
 	args = append(args, "-nodefaults", "-no-user-config", "-display", "none", "-m", "3G", "-no-reboot", "-device", "virtio-rng-pci",
-		"-chardev", "socket,id=console,server=on,wait=off,logappend=on,path="+m.path("serial")+",logfile="+m.path(consoleLog),
-		"-serial", "chardev:console")
+		"-chardev", "socket,id=console,fd=3", "-serial", "chardev:console")
 
 	if w.secureBoot {
 		args = append(args, "-machine", "q35,sata=off,smbus=off,smm=on", "-global", "driver=cfi.pflash01,property=secure,value=on",
@@ -145,22 +144,28 @@ func (m *emptyMachine) powerOn(t *testing.T, w wiring) {
 	check(t, err)
 	defer log.Close()
 
+	// The test writes the console's log. QEMU's own log repeats a character whenever the socket is full.
+	console, err := os.OpenFile(m.path(consoleLog), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
+	check(t, err)
+	ends, err := syscall.Socketpair(syscall.AF_UNIX, syscall.SOCK_STREAM|syscall.SOCK_CLOEXEC, 0)
+	check(t, err)
+	serial, port := os.NewFile(uintptr(ends[0]), "serial"), os.NewFile(uintptr(ends[1]), "port")
+	defer port.Close()
+
 	cmd := exec.Command("nice", append([]string{"-n", niceness, qemu}, m.qemuArguments(w)...)...)
-	cmd.Stdout, cmd.Stderr, cmd.SysProcAttr = log, log, &syscall.SysProcAttr{Setsid: true, Pdeathsig: syscall.SIGKILL}
+	cmd.Stdout, cmd.Stderr, cmd.ExtraFiles = log, log, []*os.File{port}
+	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true, Pdeathsig: syscall.SIGKILL}
 	m.BootStart = len(m.console())
 	check(t, cmd.Start())
 	favor(cmd.Process.Pid)
-	ended := make(chan error, 1)
-	m.PID, m.ended = cmd.Process.Pid, ended
-	go func() { ended <- cmd.Wait() }()
-	go keepAwake(m.Address, ended)
 
-	wait(t, "QEMU's serial port", func() bool {
-		m.mustRun(t)
-		m.serial, err = net.Dial("unix", m.path("serial"))
-		return err == nil
-	})
-	go io.Copy(io.Discard, m.serial) //nolint:errcheck // the log has the same output
+	ended := make(chan error, 1)
+	m.PID, m.serial, m.ended = cmd.Process.Pid, serial, ended
+	go func() {
+		_, err := io.Copy(console, serial)
+		ended <- errors.Join(err, cmd.Wait(), console.Close(), serial.Close())
+	}()
+	go keepAwake(m.Address, ended)
 }
 
 func (m *emptyMachine) isOn() bool { return m.ended != nil && len(m.ended) == 0 }
