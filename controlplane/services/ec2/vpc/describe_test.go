@@ -176,7 +176,11 @@ func TestDescribePages(t *testing.T) {
 
 // copyRows adds a row to each network table, only to increase the number of rows.
 func copyRows(tx *store.Tx, n int) error {
-	id := func(old string) string { return old[:len(old)-3] + fmt.Sprintf("%03x", n) }
+	// The whole random part is replaced. A copy that kept most of it could get the original's ID, and overwrite it.
+	id := func(old string) string {
+		prefix, _, _ := strings.Cut(old, "-")
+		return fmt.Sprintf("%s-%017x", prefix, n+1)
+	}
 	v := *ec2test.First(store.VPCs.List(tx))
 	v.ID, v.Default = id(v.ID), false
 	s := *ec2test.First(store.Subnets.List(tx))
