@@ -6,7 +6,7 @@ package schema
 
 // Newest is the newest schema that this program knows. Raise it for a new table, a new field or a new meaning of a field,
 // unless the newest schema has not been released.
-const Newest = 25
+const Newest = 26
 
 // A Feature is something that a schema added.
 type Feature struct{ since int }
@@ -166,4 +166,9 @@ var (
 	AccountLinks  = Feature{25} // sign-in links for accounts outside a class
 	Shutdown      = Feature{25} // the job that turns the whole cloud off
 	LinkSessions  = Feature{25} // console sessions that record a sign-in with `mica console-login`
+
+	Sites           = Feature{26} // backups at another cloud, and their recovery there
+	VPNConnections  = Feature{26} // site-to-site VPN connections
+	TransitGateways = Feature{26} // transit gateways, their attachments and their route tables
+	RegionCopies    = Feature{26} // copies to other regions by AWS Backup and lifecycle policies
 )
