@@ -63,23 +63,28 @@ func (l *Lab) Cuts() ([]Cut, error) {
 	return cuts, nil
 }
 
-// Slow limits a node's bandwidth in both directions to a rate such as "1mbit". The rate "off" removes the limit. Up to
-// half a second of traffic is queued, and the rest is dropped.
+// Slow limits the bandwidth of a node, or of the link WAN, in both directions to a rate such as "1mbit". The rate "off"
+// removes the limit. Up to half a second of traffic is queued, and the rest is dropped.
 func (l *Lab) Slow(node, rate string) error {
+	if node == WAN {
+		return l.slowWAN(rate)
+	}
 	if _, err := l.node(node); err != nil {
 		return err
 	}
-	for _, end := range []struct{ in, dev string }{{node, "eth0"}, {Switch, node}} {
-		if rate == "off" {
-			_ = l.enter(end.in, "tc", "qdisc", "del", "dev", end.dev, "root").Run() // fails if the device has no qdisc
-			continue
-		}
-		err := l.do(l.enter(end.in, "tc", "qdisc", "replace", "dev", end.dev, "root", "tbf", "rate", rate, "burst", "16kb", "latency", "500ms"))
-		if err != nil {
-			return err
-		}
+	if err := l.limit(node, "eth0", rate); err != nil {
+		return err
 	}
-	return nil
+	return l.limit(Switch, node, rate)
+}
+
+// limit sets the rate at which a node sends through one of its devices.
+func (l *Lab) limit(node, device, rate string) error {
+	if rate == "off" {
+		_ = l.enter(node, "tc", "qdisc", "del", "dev", device, "root").Run() // fails if the device has no qdisc
+		return nil
+	}
+	return l.do(l.enter(node, "tc", "qdisc", "replace", "dev", device, "root", "tbf", "rate", rate, "burst", "16kb", "latency", "500ms"))
 }
 
 // slowness returns a node's rate limit, or "" if it has none.
@@ -94,7 +99,7 @@ func (l *Lab) slowness(node string) string {
 
 // Heal removes all partitions and rate limits. It does not restart or resume processes.
 func (l *Lab) Heal() error {
-	errs := []error{l.do(l.enter(Switch, "ebtables", "-F", "FORWARD"))}
+	errs := []error{l.do(l.enter(Switch, "ebtables", "-F", "FORWARD")), l.healWAN()}
 	for _, n := range l.Spec.Nodes() {
 		if l.init(n.Name) != 0 && l.slowness(n.Name) != "" {
 			errs = append(errs, l.Slow(n.Name, "off"))

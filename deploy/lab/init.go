@@ -30,6 +30,8 @@ type nodeSpec struct {
 	Units   []Unit
 	Root    string // see Spec.Roots
 	Binary  string
+	// SiteRoute has the arguments of `ip` for the route to a linked lab, or is empty.
+	SiteRoute string
 }
 
 // RunNode is a node's init, PID 1 of its namespaces. It sets up the node, starts the units, and restarts them when they
@@ -270,12 +272,16 @@ func makeNetwork(ctx context.Context, n nodeSpec) error {
 	if err := quickNeighbours("eth0"); err != nil {
 		return err
 	}
-	return ip("link set lo up",
+	err := ip("link set lo up",
 		fmt.Sprintf("addr add %s dev eth0", netip.PrefixFrom(n.Address, n.Prefix.Bits())),
 		"link set eth0 up",
 		fmt.Sprintf("route add default via %s", n.Gateway),
 		// The guests of other hosts are on-link too.
 		fmt.Sprintf("route add %s dev eth0", n.Pool))
+	if err != nil || n.SiteRoute == "" {
+		return err
+	}
+	return ip(n.SiteRoute)
 }
 
 // quickNeighbours makes a link's ARP entries expire within seconds. Guests' public addresses move to another node when

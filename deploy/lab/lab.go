@@ -186,6 +186,9 @@ func (l *Lab) prepare(n Node) error {
 	_ = os.Remove(filepath.Join(dir, "ready"))
 	in := nodeSpec{Node: n, Gateway: l.Spec.addr(machineIndex), Prefix: l.Spec.Underlay(), Pool: l.Spec.Pool(), Units: l.Spec.Units(n, l.Dir)}
 	in.Root, in.Binary = l.Spec.Roots[n.Name], l.Spec.Binary
+	if l.Spec.Site != nil {
+		in.SiteRoute = l.Spec.route()
+	}
 	b, err := json.MarshalIndent(in, "", "  ")
 	if err != nil {
 		return err

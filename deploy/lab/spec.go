@@ -35,6 +35,8 @@ type Spec struct {
 	Addresses map[string]netip.Addr `json:",omitempty"`
 	// Roots are root file systems whose programs some hosts run in place of the machine's, from when they are powered on.
 	Roots map[string]string `json:",omitempty"`
+	// Site is the lab that this one is linked to, or nil. LinkTo sets it.
+	Site *Site `json:",omitempty"`
 }
 
 // Node is one machine of a lab.

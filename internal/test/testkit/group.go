@@ -26,6 +26,7 @@ const (
 	GroupNetwork   Group = "network"
 	GroupPacker    Group = "packer"
 	GroupScaling   Group = "scaling"
+	GroupSites     Group = "sites"
 	GroupStacks    Group = "stacks"
 	GroupStorage   Group = "storage"
 	GroupUpgrade   Group = "upgrade"

@@ -108,6 +108,11 @@ var groups = []group{
 		prepare: []string{install + "long-monitoring"},
 	},
 	{
+		name: testkit.GroupSites, about: "two clouds with NAT between them: copies, recovery, VPN connections and DNS",
+		typical: 4 * time.Minute,
+		prepare: []string{install + "long-network"},
+	},
+	{
 		name: testkit.GroupStacks, about: "CloudFormation: a fault in every step, the CDK, and guests that signal",
 		typical: 90 * time.Second,
 		prepare: []string{"make -s node"},

@@ -34,7 +34,7 @@ func Command() *cobra.Command {
 	return cli.Group(c, labUp(), labDown(), labStatus(), labShell(), labPartition(), labHeal(), labKill(), labStart(),
 		labRestart(),
 		labSignal("pause", "Pause processes on a node", (*lab.Lab).Pause),
-		labSignal("resume", "Resume paused processes on a node", (*lab.Lab).Resume), labSlow(), labNode())
+		labSignal("resume", "Resume paused processes on a node", (*lab.Lab).Resume), labSlow(), labLink(), labNode())
 }
 
 // onLab makes a command run with the lab that the flags name.
@@ -279,8 +279,39 @@ func labSlow() *cobra.Command {
 	return onLab(&cobra.Command{
 		Use: "slow NODE RATE|off", Short: "Limit a node's network bandwidth", Args: cobra.ExactArgs(2),
 		Example: "  mica lab slow h1 1mbit\n" +
-			"  mica lab slow h1 off",
+			"  mica lab slow h1 off\n" +
+			"  mica lab slow wan 20mbit    # the link to another lab",
 	}, func(_ *cobra.Command, l *lab.Lab, args []string) error { return l.Slow(args[0], args[1]) })
+}
+
+func labLink() *cobra.Command {
+	var cut bool
+	c := onLab(&cobra.Command{
+		Use: "link [DIRECTORY]", Short: "Connect this lab to another lab through a NAT router", Args: cobra.MaximumNArgs(1),
+		Long: "Connect this lab to the lab in another directory, as a home is connected to an office. This lab is behind NAT,\n" +
+			"so only its own nodes can open connections. `mica lab slow wan RATE` limits the link.",
+		Example: "  mica lab link /var/lib/mica-office\n" +
+			"  mica lab link --cut",
+	}, func(_ *cobra.Command, l *lab.Lab, args []string) error {
+		if cut == (len(args) == 1) {
+			return errors.New("specify either the other lab's directory or --cut")
+		}
+		if cut {
+			return l.CutWAN()
+		}
+
+		dir, err := filepath.Abs(args[0])
+		if err != nil {
+			return err
+		}
+		other, err := lab.Open(dir, l.Log)
+		if err != nil {
+			return fmt.Errorf("%s: %w", dir, err)
+		}
+		return l.LinkTo(other)
+	})
+	c.Flags().BoolVar(&cut, "cut", false, "drop all traffic on the existing link until you run mica lab heal")
+	return c
 }
 
 func labNode() *cobra.Command {
