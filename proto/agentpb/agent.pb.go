@@ -231,70 +231,6 @@ func (ChangePool_Kind) EnumDescriptor() ([]byte, []int) {
 	return file_agent_proto_rawDescGZIP(), []int{57, 0}
 }
 
-type RecordSet_Policy int32
-
-const (
-	RecordSet_SIMPLE           RecordSet_Policy = 0
-	RecordSet_WEIGHTED         RecordSet_Policy = 1
-	RecordSet_PRIMARY          RecordSet_Policy = 2
-	RecordSet_SECONDARY        RecordSet_Policy = 3
-	RecordSet_MULTIVALUE       RecordSet_Policy = 4
-	RecordSet_NEAREST          RecordSet_Policy = 5 // latency and geoproximity: by region, and then by bias
-	RecordSet_LOCATION         RecordSet_Policy = 6 // geolocation, for a continent or a country
-	RecordSet_DEFAULT_LOCATION RecordSet_Policy = 7 // geolocation, for all other clients
-)
-
-// Enum value maps for RecordSet_Policy.
-var (
-	RecordSet_Policy_name = map[int32]string{
-		0: "SIMPLE",
-		1: "WEIGHTED",
-		2: "PRIMARY",
-		3: "SECONDARY",
-		4: "MULTIVALUE",
-		5: "NEAREST",
-		6: "LOCATION",
-		7: "DEFAULT_LOCATION",
-	}
-	RecordSet_Policy_value = map[string]int32{
-		"SIMPLE":           0,
-		"WEIGHTED":         1,
-		"PRIMARY":          2,
-		"SECONDARY":        3,
-		"MULTIVALUE":       4,
-		"NEAREST":          5,
-		"LOCATION":         6,
-		"DEFAULT_LOCATION": 7,
-	}
-)
-
-func (x RecordSet_Policy) Enum() *RecordSet_Policy {
-	p := new(RecordSet_Policy)
-	*p = x
-	return p
-}
-
-func (x RecordSet_Policy) String() string {
-	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
-}
-
-func (RecordSet_Policy) Descriptor() protoreflect.EnumDescriptor {
-	return file_agent_proto_enumTypes[4].Descriptor()
-}
-
-func (RecordSet_Policy) Type() protoreflect.EnumType {
-	return &file_agent_proto_enumTypes[4]
-}
-
-func (x RecordSet_Policy) Number() protoreflect.EnumNumber {
-	return protoreflect.EnumNumber(x)
-}
-
-// Deprecated: Use RecordSet_Policy.Descriptor instead.
-func (RecordSet_Policy) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{80, 0}
-}
-
 type NATStatus_State int32
 
 const (
@@ -325,11 +261,11 @@ func (x NATStatus_State) String() string {
 }
 
 func (NATStatus_State) Descriptor() protoreflect.EnumDescriptor {
-	return file_agent_proto_enumTypes[5].Descriptor()
+	return file_agent_proto_enumTypes[4].Descriptor()
 }
 
 func (NATStatus_State) Type() protoreflect.EnumType {
-	return &file_agent_proto_enumTypes[5]
+	return &file_agent_proto_enumTypes[4]
 }
 
 func (x NATStatus_State) Number() protoreflect.EnumNumber {
@@ -338,7 +274,7 @@ func (x NATStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use NATStatus_State.Descriptor instead.
 func (NATStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105, 0}
+	return file_agent_proto_rawDescGZIP(), []int{103, 0}
 }
 
 // ATTACHED: the running guest has the device, and its link is up.
@@ -373,11 +309,11 @@ func (x AttachmentStatus_State) String() string {
 }
 
 func (AttachmentStatus_State) Descriptor() protoreflect.EnumDescriptor {
-	return file_agent_proto_enumTypes[6].Descriptor()
+	return file_agent_proto_enumTypes[5].Descriptor()
 }
 
 func (AttachmentStatus_State) Type() protoreflect.EnumType {
-	return &file_agent_proto_enumTypes[6]
+	return &file_agent_proto_enumTypes[5]
 }
 
 func (x AttachmentStatus_State) Number() protoreflect.EnumNumber {
@@ -386,7 +322,7 @@ func (x AttachmentStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AttachmentStatus_State.Descriptor instead.
 func (AttachmentStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{107, 0}
+	return file_agent_proto_rawDescGZIP(), []int{105, 0}
 }
 
 type VolumeStatus_State int32
@@ -422,11 +358,11 @@ func (x VolumeStatus_State) String() string {
 }
 
 func (VolumeStatus_State) Descriptor() protoreflect.EnumDescriptor {
-	return file_agent_proto_enumTypes[7].Descriptor()
+	return file_agent_proto_enumTypes[6].Descriptor()
 }
 
 func (VolumeStatus_State) Type() protoreflect.EnumType {
-	return &file_agent_proto_enumTypes[7]
+	return &file_agent_proto_enumTypes[6]
 }
 
 func (x VolumeStatus_State) Number() protoreflect.EnumNumber {
@@ -435,7 +371,7 @@ func (x VolumeStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use VolumeStatus_State.Descriptor instead.
 func (VolumeStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{110, 0}
+	return file_agent_proto_rawDescGZIP(), []int{108, 0}
 }
 
 // GONE: the snapshot was deleted, and its data is completely removed from the repository.
@@ -475,11 +411,11 @@ func (x SnapshotStatus_State) String() string {
 }
 
 func (SnapshotStatus_State) Descriptor() protoreflect.EnumDescriptor {
-	return file_agent_proto_enumTypes[8].Descriptor()
+	return file_agent_proto_enumTypes[7].Descriptor()
 }
 
 func (SnapshotStatus_State) Type() protoreflect.EnumType {
-	return &file_agent_proto_enumTypes[8]
+	return &file_agent_proto_enumTypes[7]
 }
 
 func (x SnapshotStatus_State) Number() protoreflect.EnumNumber {
@@ -488,7 +424,7 @@ func (x SnapshotStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use SnapshotStatus_State.Descriptor instead.
 func (SnapshotStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{111, 0}
+	return file_agent_proto_rawDescGZIP(), []int{109, 0}
 }
 
 type ReadFiles_Want int32
@@ -524,11 +460,11 @@ func (x ReadFiles_Want) String() string {
 }
 
 func (ReadFiles_Want) Descriptor() protoreflect.EnumDescriptor {
-	return file_agent_proto_enumTypes[9].Descriptor()
+	return file_agent_proto_enumTypes[8].Descriptor()
 }
 
 func (ReadFiles_Want) Type() protoreflect.EnumType {
-	return &file_agent_proto_enumTypes[9]
+	return &file_agent_proto_enumTypes[8]
 }
 
 func (x ReadFiles_Want) Number() protoreflect.EnumNumber {
@@ -537,7 +473,7 @@ func (x ReadFiles_Want) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use ReadFiles_Want.Descriptor instead.
 func (ReadFiles_Want) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{113, 0}
+	return file_agent_proto_rawDescGZIP(), []int{111, 0}
 }
 
 type Measurements struct {
@@ -8140,217 +8076,6 @@ func (x *Peering) GetIpv6Cidrs() []string {
 	return nil
 }
 
-// HostedZone is a Route 53 zone. Its name, like all names in a RecordSet, is in lower case and ends with a dot.
-type HostedZone struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
-	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
-	Private       bool                   `protobuf:"varint,3,opt,name=private,proto3" json:"private,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
-}
-
-func (x *HostedZone) Reset() {
-	*x = HostedZone{}
-	mi := &file_agent_proto_msgTypes[79]
-	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-	ms.StoreMessageInfo(mi)
-}
-
-func (x *HostedZone) String() string {
-	return protoimpl.X.MessageStringOf(x)
-}
-
-func (*HostedZone) ProtoMessage() {}
-
-func (x *HostedZone) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[79]
-	if x != nil {
-		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-		if ms.LoadMessageInfo() == nil {
-			ms.StoreMessageInfo(mi)
-		}
-		return ms
-	}
-	return mi.MessageOf(x)
-}
-
-// Deprecated: Use HostedZone.ProtoReflect.Descriptor instead.
-func (*HostedZone) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{79}
-}
-
-func (x *HostedZone) GetId() string {
-	if x != nil {
-		return x.Id
-	}
-	return ""
-}
-
-func (x *HostedZone) GetName() string {
-	if x != nil {
-		return x.Name
-	}
-	return ""
-}
-
-func (x *HostedZone) GetPrivate() bool {
-	if x != nil {
-		return x.Private
-	}
-	return false
-}
-
-// RecordSet is the records of one name and type, or one of several sets that a policy chooses from. Its key is
-// record/<zone>/<name>/<type>/<set identifier>.
-type RecordSet struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Zone          string                 `protobuf:"bytes,1,opt,name=zone,proto3" json:"zone,omitempty"` // its id
-	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
-	Type          uint32                 `protobuf:"varint,3,opt,name=type,proto3" json:"type,omitempty"` // as in a DNS message
-	Ttl           uint32                 `protobuf:"varint,4,opt,name=ttl,proto3" json:"ttl,omitempty"`
-	Data          [][]byte               `protobuf:"bytes,5,rep,name=data,proto3" json:"data,omitempty"` // each record's RDATA, without compression; the servers fill in that of an alias to a load balancer
-	Policy        RecordSet_Policy       `protobuf:"varint,6,opt,name=policy,proto3,enum=mica.agent.v1.RecordSet_Policy" json:"policy,omitempty"`
-	SetIdentifier string                 `protobuf:"bytes,7,opt,name=set_identifier,json=setIdentifier,proto3" json:"set_identifier,omitempty"`
-	Weight        uint32                 `protobuf:"varint,8,opt,name=weight,proto3" json:"weight,omitempty"`
-	Unhealthy     bool                   `protobuf:"varint,9,opt,name=unhealthy,proto3" json:"unhealthy,omitempty"`
-	Alias         string                 `protobuf:"bytes,10,opt,name=alias,proto3" json:"alias,omitempty"`                                       // a name in the same zone whose records of this type are the answer
-	EvaluateAlias bool                   `protobuf:"varint,11,opt,name=evaluate_alias,json=evaluateAlias,proto3" json:"evaluate_alias,omitempty"` // the set is also unhealthy if all sets of the alias are
-	Region        string                 `protobuf:"bytes,1130,opt,name=region,proto3" json:"region,omitempty"`
-	Bias          int32                  `protobuf:"varint,1131,opt,name=bias,proto3" json:"bias,omitempty"`
-	OutsideAlias  string                 `protobuf:"bytes,1132,opt,name=outside_alias,json=outsideAlias,proto3" json:"outside_alias,omitempty"` // a name whose records of this type, from the upstream resolvers, are the answer
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
-}
-
-func (x *RecordSet) Reset() {
-	*x = RecordSet{}
-	mi := &file_agent_proto_msgTypes[80]
-	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-	ms.StoreMessageInfo(mi)
-}
-
-func (x *RecordSet) String() string {
-	return protoimpl.X.MessageStringOf(x)
-}
-
-func (*RecordSet) ProtoMessage() {}
-
-func (x *RecordSet) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[80]
-	if x != nil {
-		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-		if ms.LoadMessageInfo() == nil {
-			ms.StoreMessageInfo(mi)
-		}
-		return ms
-	}
-	return mi.MessageOf(x)
-}
-
-// Deprecated: Use RecordSet.ProtoReflect.Descriptor instead.
-func (*RecordSet) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{80}
-}
-
-func (x *RecordSet) GetZone() string {
-	if x != nil {
-		return x.Zone
-	}
-	return ""
-}
-
-func (x *RecordSet) GetName() string {
-	if x != nil {
-		return x.Name
-	}
-	return ""
-}
-
-func (x *RecordSet) GetType() uint32 {
-	if x != nil {
-		return x.Type
-	}
-	return 0
-}
-
-func (x *RecordSet) GetTtl() uint32 {
-	if x != nil {
-		return x.Ttl
-	}
-	return 0
-}
-
-func (x *RecordSet) GetData() [][]byte {
-	if x != nil {
-		return x.Data
-	}
-	return nil
-}
-
-func (x *RecordSet) GetPolicy() RecordSet_Policy {
-	if x != nil {
-		return x.Policy
-	}
-	return RecordSet_SIMPLE
-}
-
-func (x *RecordSet) GetSetIdentifier() string {
-	if x != nil {
-		return x.SetIdentifier
-	}
-	return ""
-}
-
-func (x *RecordSet) GetWeight() uint32 {
-	if x != nil {
-		return x.Weight
-	}
-	return 0
-}
-
-func (x *RecordSet) GetUnhealthy() bool {
-	if x != nil {
-		return x.Unhealthy
-	}
-	return false
-}
-
-func (x *RecordSet) GetAlias() string {
-	if x != nil {
-		return x.Alias
-	}
-	return ""
-}
-
-func (x *RecordSet) GetEvaluateAlias() bool {
-	if x != nil {
-		return x.EvaluateAlias
-	}
-	return false
-}
-
-func (x *RecordSet) GetRegion() string {
-	if x != nil {
-		return x.Region
-	}
-	return ""
-}
-
-func (x *RecordSet) GetBias() int32 {
-	if x != nil {
-		return x.Bias
-	}
-	return 0
-}
-
-func (x *RecordSet) GetOutsideAlias() string {
-	if x != nil {
-		return x.OutsideAlias
-	}
-	return ""
-}
-
 type PrefixList struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
@@ -8362,7 +8087,7 @@ type PrefixList struct {
 
 func (x *PrefixList) Reset() {
 	*x = PrefixList{}
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8374,7 +8099,7 @@ func (x *PrefixList) String() string {
 func (*PrefixList) ProtoMessage() {}
 
 func (x *PrefixList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8387,7 +8112,7 @@ func (x *PrefixList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrefixList.ProtoReflect.Descriptor instead.
 func (*PrefixList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{81}
+	return file_agent_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *PrefixList) GetId() string {
@@ -8430,7 +8155,7 @@ type Name struct {
 
 func (x *Name) Reset() {
 	*x = Name{}
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8442,7 +8167,7 @@ func (x *Name) String() string {
 func (*Name) ProtoMessage() {}
 
 func (x *Name) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8455,7 +8180,7 @@ func (x *Name) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Name.ProtoReflect.Descriptor instead.
 func (*Name) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{82}
+	return file_agent_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *Name) GetHost() string {
@@ -8533,7 +8258,7 @@ type FlowLog struct {
 
 func (x *FlowLog) Reset() {
 	*x = FlowLog{}
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8545,7 +8270,7 @@ func (x *FlowLog) String() string {
 func (*FlowLog) ProtoMessage() {}
 
 func (x *FlowLog) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8558,7 +8283,7 @@ func (x *FlowLog) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FlowLog.ProtoReflect.Descriptor instead.
 func (*FlowLog) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83}
+	return file_agent_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *FlowLog) GetId() string {
@@ -8635,7 +8360,7 @@ type Mirror struct {
 
 func (x *Mirror) Reset() {
 	*x = Mirror{}
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8647,7 +8372,7 @@ func (x *Mirror) String() string {
 func (*Mirror) ProtoMessage() {}
 
 func (x *Mirror) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8660,7 +8385,7 @@ func (x *Mirror) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror.ProtoReflect.Descriptor instead.
 func (*Mirror) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{84}
+	return file_agent_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *Mirror) GetInterfaceId() string {
@@ -8692,7 +8417,7 @@ type Encryption struct {
 
 func (x *Encryption) Reset() {
 	*x = Encryption{}
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8704,7 +8429,7 @@ func (x *Encryption) String() string {
 func (*Encryption) ProtoMessage() {}
 
 func (x *Encryption) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8717,7 +8442,7 @@ func (x *Encryption) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Encryption.ProtoReflect.Descriptor instead.
 func (*Encryption) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{85}
+	return file_agent_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *Encryption) GetStep() int64 {
@@ -8766,7 +8491,7 @@ type TunnelKey struct {
 
 func (x *TunnelKey) Reset() {
 	*x = TunnelKey{}
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8778,7 +8503,7 @@ func (x *TunnelKey) String() string {
 func (*TunnelKey) ProtoMessage() {}
 
 func (x *TunnelKey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8791,7 +8516,7 @@ func (x *TunnelKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TunnelKey.ProtoReflect.Descriptor instead.
 func (*TunnelKey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{86}
+	return file_agent_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *TunnelKey) GetGeneration() int64 {
@@ -8830,7 +8555,7 @@ type EncryptionStatus struct {
 
 func (x *EncryptionStatus) Reset() {
 	*x = EncryptionStatus{}
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8842,7 +8567,7 @@ func (x *EncryptionStatus) String() string {
 func (*EncryptionStatus) ProtoMessage() {}
 
 func (x *EncryptionStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8855,7 +8580,7 @@ func (x *EncryptionStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EncryptionStatus.ProtoReflect.Descriptor instead.
 func (*EncryptionStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{87}
+	return file_agent_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *EncryptionStatus) GetStep() int64 {
@@ -8914,7 +8639,7 @@ type DHCPOptions struct {
 
 func (x *DHCPOptions) Reset() {
 	*x = DHCPOptions{}
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8926,7 +8651,7 @@ func (x *DHCPOptions) String() string {
 func (*DHCPOptions) ProtoMessage() {}
 
 func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8939,7 +8664,7 @@ func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DHCPOptions.ProtoReflect.Descriptor instead.
 func (*DHCPOptions) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{88}
+	return file_agent_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *DHCPOptions) GetDomainName() string {
@@ -8994,7 +8719,7 @@ type Subnet struct {
 
 func (x *Subnet) Reset() {
 	*x = Subnet{}
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9006,7 +8731,7 @@ func (x *Subnet) String() string {
 func (*Subnet) ProtoMessage() {}
 
 func (x *Subnet) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9019,7 +8744,7 @@ func (x *Subnet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Subnet.ProtoReflect.Descriptor instead.
 func (*Subnet) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{89}
+	return file_agent_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *Subnet) GetId() string {
@@ -9095,7 +8820,7 @@ type Route struct {
 
 func (x *Route) Reset() {
 	*x = Route{}
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9107,7 +8832,7 @@ func (x *Route) String() string {
 func (*Route) ProtoMessage() {}
 
 func (x *Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9120,7 +8845,7 @@ func (x *Route) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Route.ProtoReflect.Descriptor instead.
 func (*Route) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{90}
+	return file_agent_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *Route) GetDestination() string {
@@ -9149,7 +8874,7 @@ type Members struct {
 
 func (x *Members) Reset() {
 	*x = Members{}
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9161,7 +8886,7 @@ func (x *Members) String() string {
 func (*Members) ProtoMessage() {}
 
 func (x *Members) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9174,7 +8899,7 @@ func (x *Members) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Members.ProtoReflect.Descriptor instead.
 func (*Members) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{91}
+	return file_agent_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *Members) GetAddresses() []string {
@@ -9212,7 +8937,7 @@ type Remote struct {
 
 func (x *Remote) Reset() {
 	*x = Remote{}
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9224,7 +8949,7 @@ func (x *Remote) String() string {
 func (*Remote) ProtoMessage() {}
 
 func (x *Remote) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9237,7 +8962,7 @@ func (x *Remote) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Remote.ProtoReflect.Descriptor instead.
 func (*Remote) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{92}
+	return file_agent_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *Remote) GetId() string {
@@ -9341,7 +9066,7 @@ type Group struct {
 
 func (x *Group) Reset() {
 	*x = Group{}
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9353,7 +9078,7 @@ func (x *Group) String() string {
 func (*Group) ProtoMessage() {}
 
 func (x *Group) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9366,7 +9091,7 @@ func (x *Group) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Group.ProtoReflect.Descriptor instead.
 func (*Group) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{93}
+	return file_agent_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *Group) GetId() string {
@@ -9436,7 +9161,7 @@ type Neighbour struct {
 
 func (x *Neighbour) Reset() {
 	*x = Neighbour{}
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9448,7 +9173,7 @@ func (x *Neighbour) String() string {
 func (*Neighbour) ProtoMessage() {}
 
 func (x *Neighbour) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9461,7 +9186,7 @@ func (x *Neighbour) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Neighbour.ProtoReflect.Descriptor instead.
 func (*Neighbour) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{94}
+	return file_agent_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *Neighbour) GetId() string {
@@ -9529,7 +9254,7 @@ type Rule struct {
 
 func (x *Rule) Reset() {
 	*x = Rule{}
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9541,7 +9266,7 @@ func (x *Rule) String() string {
 func (*Rule) ProtoMessage() {}
 
 func (x *Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9554,7 +9279,7 @@ func (x *Rule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rule.ProtoReflect.Descriptor instead.
 func (*Rule) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{95}
+	return file_agent_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *Rule) GetId() string {
@@ -9631,7 +9356,7 @@ type Report struct {
 
 func (x *Report) Reset() {
 	*x = Report{}
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9643,7 +9368,7 @@ func (x *Report) String() string {
 func (*Report) ProtoMessage() {}
 
 func (x *Report) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9656,7 +9381,7 @@ func (x *Report) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Report.ProtoReflect.Descriptor instead.
 func (*Report) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{96}
+	return file_agent_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *Report) GetBoots() []*BootStatus {
@@ -9732,7 +9457,7 @@ type KeptGuests struct {
 
 func (x *KeptGuests) Reset() {
 	*x = KeptGuests{}
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9744,7 +9469,7 @@ func (x *KeptGuests) String() string {
 func (*KeptGuests) ProtoMessage() {}
 
 func (x *KeptGuests) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9757,7 +9482,7 @@ func (x *KeptGuests) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuests.ProtoReflect.Descriptor instead.
 func (*KeptGuests) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{97}
+	return file_agent_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *KeptGuests) GetGuests() []*KeptGuest {
@@ -9780,7 +9505,7 @@ type KeptGuest struct {
 
 func (x *KeptGuest) Reset() {
 	*x = KeptGuest{}
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9792,7 +9517,7 @@ func (x *KeptGuest) String() string {
 func (*KeptGuest) ProtoMessage() {}
 
 func (x *KeptGuest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9805,7 +9530,7 @@ func (x *KeptGuest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuest.ProtoReflect.Descriptor instead.
 func (*KeptGuest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{98}
+	return file_agent_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *KeptGuest) GetBoot() *Boot {
@@ -9867,7 +9592,7 @@ type HostStatus struct {
 
 func (x *HostStatus) Reset() {
 	*x = HostStatus{}
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9879,7 +9604,7 @@ func (x *HostStatus) String() string {
 func (*HostStatus) ProtoMessage() {}
 
 func (x *HostStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9892,7 +9617,7 @@ func (x *HostStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostStatus.ProtoReflect.Descriptor instead.
 func (*HostStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{99}
+	return file_agent_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *HostStatus) GetDiskMib() int64 {
@@ -10046,7 +9771,7 @@ type PoolRepository struct {
 
 func (x *PoolRepository) Reset() {
 	*x = PoolRepository{}
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10058,7 +9783,7 @@ func (x *PoolRepository) String() string {
 func (*PoolRepository) ProtoMessage() {}
 
 func (x *PoolRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10071,7 +9796,7 @@ func (x *PoolRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PoolRepository.ProtoReflect.Descriptor instead.
 func (*PoolRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{100}
+	return file_agent_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *PoolRepository) GetPool() string {
@@ -10103,7 +9828,7 @@ type EdgeStatus struct {
 
 func (x *EdgeStatus) Reset() {
 	*x = EdgeStatus{}
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10115,7 +9840,7 @@ func (x *EdgeStatus) String() string {
 func (*EdgeStatus) ProtoMessage() {}
 
 func (x *EdgeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10128,7 +9853,7 @@ func (x *EdgeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EdgeStatus.ProtoReflect.Descriptor instead.
 func (*EdgeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{101}
+	return file_agent_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *EdgeStatus) GetBgp() []*BGPSession {
@@ -10185,7 +9910,7 @@ type BGPSession struct {
 
 func (x *BGPSession) Reset() {
 	*x = BGPSession{}
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10197,7 +9922,7 @@ func (x *BGPSession) String() string {
 func (*BGPSession) ProtoMessage() {}
 
 func (x *BGPSession) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10210,7 +9935,7 @@ func (x *BGPSession) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BGPSession.ProtoReflect.Descriptor instead.
 func (*BGPSession) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{102}
+	return file_agent_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *BGPSession) GetPeer() string {
@@ -10275,7 +10000,7 @@ type HostDevice struct {
 
 func (x *HostDevice) Reset() {
 	*x = HostDevice{}
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10287,7 +10012,7 @@ func (x *HostDevice) String() string {
 func (*HostDevice) ProtoMessage() {}
 
 func (x *HostDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10300,7 +10025,7 @@ func (x *HostDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostDevice.ProtoReflect.Descriptor instead.
 func (*HostDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{103}
+	return file_agent_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *HostDevice) GetKind() string {
@@ -10435,7 +10160,7 @@ type BootDevice struct {
 
 func (x *BootDevice) Reset() {
 	*x = BootDevice{}
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10447,7 +10172,7 @@ func (x *BootDevice) String() string {
 func (*BootDevice) ProtoMessage() {}
 
 func (x *BootDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10460,7 +10185,7 @@ func (x *BootDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootDevice.ProtoReflect.Descriptor instead.
 func (*BootDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{104}
+	return file_agent_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *BootDevice) GetKind() string {
@@ -10496,7 +10221,7 @@ type NATStatus struct {
 
 func (x *NATStatus) Reset() {
 	*x = NATStatus{}
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10508,7 +10233,7 @@ func (x *NATStatus) String() string {
 func (*NATStatus) ProtoMessage() {}
 
 func (x *NATStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10521,7 +10246,7 @@ func (x *NATStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NATStatus.ProtoReflect.Descriptor instead.
 func (*NATStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105}
+	return file_agent_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *NATStatus) GetId() string {
@@ -10569,7 +10294,7 @@ type BootStatus struct {
 
 func (x *BootStatus) Reset() {
 	*x = BootStatus{}
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10581,7 +10306,7 @@ func (x *BootStatus) String() string {
 func (*BootStatus) ProtoMessage() {}
 
 func (x *BootStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10594,7 +10319,7 @@ func (x *BootStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootStatus.ProtoReflect.Descriptor instead.
 func (*BootStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{106}
+	return file_agent_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *BootStatus) GetInstanceId() string {
@@ -10741,7 +10466,7 @@ type AttachmentStatus struct {
 
 func (x *AttachmentStatus) Reset() {
 	*x = AttachmentStatus{}
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10753,7 +10478,7 @@ func (x *AttachmentStatus) String() string {
 func (*AttachmentStatus) ProtoMessage() {}
 
 func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10766,7 +10491,7 @@ func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AttachmentStatus.ProtoReflect.Descriptor instead.
 func (*AttachmentStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{107}
+	return file_agent_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *AttachmentStatus) GetId() string {
@@ -10794,7 +10519,7 @@ type Step struct {
 
 func (x *Step) Reset() {
 	*x = Step{}
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10806,7 +10531,7 @@ func (x *Step) String() string {
 func (*Step) ProtoMessage() {}
 
 func (x *Step) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10819,7 +10544,7 @@ func (x *Step) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Step.ProtoReflect.Descriptor instead.
 func (*Step) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{108}
+	return file_agent_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *Step) GetName() string {
@@ -10881,7 +10606,7 @@ type VolumeLabel struct {
 
 func (x *VolumeLabel) Reset() {
 	*x = VolumeLabel{}
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10893,7 +10618,7 @@ func (x *VolumeLabel) String() string {
 func (*VolumeLabel) ProtoMessage() {}
 
 func (x *VolumeLabel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10906,7 +10631,7 @@ func (x *VolumeLabel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeLabel.ProtoReflect.Descriptor instead.
 func (*VolumeLabel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{109}
+	return file_agent_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *VolumeLabel) GetAccount() string {
@@ -11117,7 +10842,7 @@ type VolumeStatus struct {
 
 func (x *VolumeStatus) Reset() {
 	*x = VolumeStatus{}
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11129,7 +10854,7 @@ func (x *VolumeStatus) String() string {
 func (*VolumeStatus) ProtoMessage() {}
 
 func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11142,7 +10867,7 @@ func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeStatus.ProtoReflect.Descriptor instead.
 func (*VolumeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{110}
+	return file_agent_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *VolumeStatus) GetId() string {
@@ -11250,7 +10975,7 @@ type SnapshotStatus struct {
 
 func (x *SnapshotStatus) Reset() {
 	*x = SnapshotStatus{}
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11262,7 +10987,7 @@ func (x *SnapshotStatus) String() string {
 func (*SnapshotStatus) ProtoMessage() {}
 
 func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11275,7 +11000,7 @@ func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotStatus.ProtoReflect.Descriptor instead.
 func (*SnapshotStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{111}
+	return file_agent_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *SnapshotStatus) GetId() string {
@@ -11453,7 +11178,7 @@ type Command struct {
 
 func (x *Command) Reset() {
 	*x = Command{}
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11465,7 +11190,7 @@ func (x *Command) String() string {
 func (*Command) ProtoMessage() {}
 
 func (x *Command) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11478,7 +11203,7 @@ func (x *Command) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Command.ProtoReflect.Descriptor instead.
 func (*Command) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{112}
+	return file_agent_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *Command) GetId() uint64 {
@@ -12039,7 +11764,7 @@ type ReadFiles struct {
 
 func (x *ReadFiles) Reset() {
 	*x = ReadFiles{}
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12051,7 +11776,7 @@ func (x *ReadFiles) String() string {
 func (*ReadFiles) ProtoMessage() {}
 
 func (x *ReadFiles) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12064,7 +11789,7 @@ func (x *ReadFiles) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadFiles.ProtoReflect.Descriptor instead.
 func (*ReadFiles) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{113}
+	return file_agent_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *ReadFiles) GetTunnel() string {
@@ -12116,7 +11841,7 @@ type GuestListing struct {
 
 func (x *GuestListing) Reset() {
 	*x = GuestListing{}
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12128,7 +11853,7 @@ func (x *GuestListing) String() string {
 func (*GuestListing) ProtoMessage() {}
 
 func (x *GuestListing) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12141,7 +11866,7 @@ func (x *GuestListing) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestListing.ProtoReflect.Descriptor instead.
 func (*GuestListing) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{114}
+	return file_agent_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *GuestListing) GetPath() []byte {
@@ -12191,7 +11916,7 @@ type GuestFile struct {
 
 func (x *GuestFile) Reset() {
 	*x = GuestFile{}
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12203,7 +11928,7 @@ func (x *GuestFile) String() string {
 func (*GuestFile) ProtoMessage() {}
 
 func (x *GuestFile) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12216,7 +11941,7 @@ func (x *GuestFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestFile.ProtoReflect.Descriptor instead.
 func (*GuestFile) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{115}
+	return file_agent_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *GuestFile) GetName() []byte {
@@ -12258,7 +11983,7 @@ type GuestFilesystem struct {
 
 func (x *GuestFilesystem) Reset() {
 	*x = GuestFilesystem{}
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12270,7 +11995,7 @@ func (x *GuestFilesystem) String() string {
 func (*GuestFilesystem) ProtoMessage() {}
 
 func (x *GuestFilesystem) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12283,7 +12008,7 @@ func (x *GuestFilesystem) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestFilesystem.ProtoReflect.Descriptor instead.
 func (*GuestFilesystem) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{116}
+	return file_agent_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *GuestFilesystem) GetDevice() string {
@@ -12317,7 +12042,7 @@ type ReadTPM struct {
 
 func (x *ReadTPM) Reset() {
 	*x = ReadTPM{}
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12329,7 +12054,7 @@ func (x *ReadTPM) String() string {
 func (*ReadTPM) ProtoMessage() {}
 
 func (x *ReadTPM) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12342,7 +12067,7 @@ func (x *ReadTPM) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadTPM.ProtoReflect.Descriptor instead.
 func (*ReadTPM) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{117}
+	return file_agent_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *ReadTPM) GetVolumeId() string {
@@ -12366,7 +12091,7 @@ type GuestExec struct {
 
 func (x *GuestExec) Reset() {
 	*x = GuestExec{}
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12378,7 +12103,7 @@ func (x *GuestExec) String() string {
 func (*GuestExec) ProtoMessage() {}
 
 func (x *GuestExec) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12391,7 +12116,7 @@ func (x *GuestExec) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestExec.ProtoReflect.Descriptor instead.
 func (*GuestExec) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{118}
+	return file_agent_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *GuestExec) GetInstanceId() string {
@@ -12427,7 +12152,7 @@ type OpenGuestStream struct {
 
 func (x *OpenGuestStream) Reset() {
 	*x = OpenGuestStream{}
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12439,7 +12164,7 @@ func (x *OpenGuestStream) String() string {
 func (*OpenGuestStream) ProtoMessage() {}
 
 func (x *OpenGuestStream) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12452,7 +12177,7 @@ func (x *OpenGuestStream) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenGuestStream.ProtoReflect.Descriptor instead.
 func (*OpenGuestStream) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{119}
+	return file_agent_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *OpenGuestStream) GetExec() *GuestExec {
@@ -12479,7 +12204,7 @@ type Screenshot struct {
 
 func (x *Screenshot) Reset() {
 	*x = Screenshot{}
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12491,7 +12216,7 @@ func (x *Screenshot) String() string {
 func (*Screenshot) ProtoMessage() {}
 
 func (x *Screenshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12504,7 +12229,7 @@ func (x *Screenshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Screenshot.ProtoReflect.Descriptor instead.
 func (*Screenshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{120}
+	return file_agent_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *Screenshot) GetInstanceId() string {
@@ -12523,7 +12248,7 @@ type Diagnose struct {
 
 func (x *Diagnose) Reset() {
 	*x = Diagnose{}
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12535,7 +12260,7 @@ func (x *Diagnose) String() string {
 func (*Diagnose) ProtoMessage() {}
 
 func (x *Diagnose) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12548,7 +12273,7 @@ func (x *Diagnose) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Diagnose.ProtoReflect.Descriptor instead.
 func (*Diagnose) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{121}
+	return file_agent_proto_rawDescGZIP(), []int{119}
 }
 
 // Survey asks for the host's hardware models, and for its kernel's log messages of the last period. The reply's data is a
@@ -12563,7 +12288,7 @@ type Survey struct {
 
 func (x *Survey) Reset() {
 	*x = Survey{}
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12575,7 +12300,7 @@ func (x *Survey) String() string {
 func (*Survey) ProtoMessage() {}
 
 func (x *Survey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12588,7 +12313,7 @@ func (x *Survey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Survey.ProtoReflect.Descriptor instead.
 func (*Survey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{122}
+	return file_agent_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *Survey) GetPeriodMs() int64 {
@@ -12625,7 +12350,7 @@ type HostSurvey struct {
 
 func (x *HostSurvey) Reset() {
 	*x = HostSurvey{}
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12637,7 +12362,7 @@ func (x *HostSurvey) String() string {
 func (*HostSurvey) ProtoMessage() {}
 
 func (x *HostSurvey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12650,7 +12375,7 @@ func (x *HostSurvey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostSurvey.ProtoReflect.Descriptor instead.
 func (*HostSurvey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{123}
+	return file_agent_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *HostSurvey) GetDenials() []string {
@@ -12741,7 +12466,7 @@ type ReadLoad struct {
 
 func (x *ReadLoad) Reset() {
 	*x = ReadLoad{}
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12753,7 +12478,7 @@ func (x *ReadLoad) String() string {
 func (*ReadLoad) ProtoMessage() {}
 
 func (x *ReadLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12766,7 +12491,7 @@ func (x *ReadLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadLoad.ProtoReflect.Descriptor instead.
 func (*ReadLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{124}
+	return file_agent_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *ReadLoad) GetPeriodMs() int64 {
@@ -12789,7 +12514,7 @@ type HostLoad struct {
 
 func (x *HostLoad) Reset() {
 	*x = HostLoad{}
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12801,7 +12526,7 @@ func (x *HostLoad) String() string {
 func (*HostLoad) ProtoMessage() {}
 
 func (x *HostLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12814,7 +12539,7 @@ func (x *HostLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad.ProtoReflect.Descriptor instead.
 func (*HostLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{125}
+	return file_agent_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *HostLoad) GetCpus() int32 {
@@ -12855,7 +12580,7 @@ type ReadVariables struct {
 
 func (x *ReadVariables) Reset() {
 	*x = ReadVariables{}
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12867,7 +12592,7 @@ func (x *ReadVariables) String() string {
 func (*ReadVariables) ProtoMessage() {}
 
 func (x *ReadVariables) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12880,7 +12605,7 @@ func (x *ReadVariables) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadVariables.ProtoReflect.Descriptor instead.
 func (*ReadVariables) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{126}
+	return file_agent_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *ReadVariables) GetInstanceId() string {
@@ -12888,600 +12613,6 @@ func (x *ReadVariables) GetInstanceId() string {
 		return x.InstanceId
 	}
 	return ""
-}
-
-// UseRepository tells the host to store its snapshots in the backup repository, and to copy its existing snapshots there.
-// The reply's data is a RepositoryUsed. Repeating the command gives the same reply.
-type UseRepository struct {
-	state protoimpl.MessageState `protogen:"open.v1"`
-	Place string                 `protobuf:"bytes,1,opt,name=place,proto3" json:"place,omitempty"`
-	Id    string                 `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"`       // of the repository that must be at the place; the host creates none
-	Owner string                 `protobuf:"bytes,3,opt,name=owner,proto3" json:"owner,omitempty"` // the host changes nothing while the repository has another owner
-	// waiting is set in a restored cloud that has not taken the repository over from former_owner. The host adds
-	// snapshots, and deletes none.
-	Waiting       bool   `protobuf:"varint,6,opt,name=waiting,proto3" json:"waiting,omitempty"`
-	FormerOwner   string `protobuf:"bytes,4,opt,name=former_owner,json=formerOwner,proto3" json:"former_owner,omitempty"`
-	ReadOnly      bool   `protobuf:"varint,5,opt,name=read_only,json=readOnly,proto3" json:"read_only,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
-}
-
-func (x *UseRepository) Reset() {
-	*x = UseRepository{}
-	mi := &file_agent_proto_msgTypes[127]
-	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-	ms.StoreMessageInfo(mi)
-}
-
-func (x *UseRepository) String() string {
-	return protoimpl.X.MessageStringOf(x)
-}
-
-func (*UseRepository) ProtoMessage() {}
-
-func (x *UseRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[127]
-	if x != nil {
-		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-		if ms.LoadMessageInfo() == nil {
-			ms.StoreMessageInfo(mi)
-		}
-		return ms
-	}
-	return mi.MessageOf(x)
-}
-
-// Deprecated: Use UseRepository.ProtoReflect.Descriptor instead.
-func (*UseRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{127}
-}
-
-func (x *UseRepository) GetPlace() string {
-	if x != nil {
-		return x.Place
-	}
-	return ""
-}
-
-func (x *UseRepository) GetId() string {
-	if x != nil {
-		return x.Id
-	}
-	return ""
-}
-
-func (x *UseRepository) GetOwner() string {
-	if x != nil {
-		return x.Owner
-	}
-	return ""
-}
-
-func (x *UseRepository) GetWaiting() bool {
-	if x != nil {
-		return x.Waiting
-	}
-	return false
-}
-
-func (x *UseRepository) GetFormerOwner() string {
-	if x != nil {
-		return x.FormerOwner
-	}
-	return ""
-}
-
-func (x *UseRepository) GetReadOnly() bool {
-	if x != nil {
-		return x.ReadOnly
-	}
-	return false
-}
-
-type RepositoryUsed struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Copied        []string               `protobuf:"bytes,1,rep,name=copied,proto3" json:"copied,omitempty"`                                                                       // ids of the host's earlier repositories whose content is in this one now
-	Left          map[string]string      `protobuf:"bytes,2,rep,name=left,proto3" json:"left,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // by id, why the content of an earlier repository could not be copied
-	Disk          *FolderDisk            `protobuf:"bytes,2300,opt,name=disk,proto3" json:"disk,omitempty"`                                                                        // absent for a bucket, and from older releases
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
-}
-
-func (x *RepositoryUsed) Reset() {
-	*x = RepositoryUsed{}
-	mi := &file_agent_proto_msgTypes[128]
-	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-	ms.StoreMessageInfo(mi)
-}
-
-func (x *RepositoryUsed) String() string {
-	return protoimpl.X.MessageStringOf(x)
-}
-
-func (*RepositoryUsed) ProtoMessage() {}
-
-func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[128]
-	if x != nil {
-		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-		if ms.LoadMessageInfo() == nil {
-			ms.StoreMessageInfo(mi)
-		}
-		return ms
-	}
-	return mi.MessageOf(x)
-}
-
-// Deprecated: Use RepositoryUsed.ProtoReflect.Descriptor instead.
-func (*RepositoryUsed) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{128}
-}
-
-func (x *RepositoryUsed) GetCopied() []string {
-	if x != nil {
-		return x.Copied
-	}
-	return nil
-}
-
-func (x *RepositoryUsed) GetLeft() map[string]string {
-	if x != nil {
-		return x.Left
-	}
-	return nil
-}
-
-func (x *RepositoryUsed) GetDisk() *FolderDisk {
-	if x != nil {
-		return x.Disk
-	}
-	return nil
-}
-
-// FolderDisk is what a host knows about the machine that stores a folder.
-type FolderDisk struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Local         bool                   `protobuf:"varint,1,opt,name=local,proto3" json:"local,omitempty"`                                     // its file system is of a type that only one machine can mount
-	InDataDir     bool                   `protobuf:"varint,2,opt,name=in_data_dir,json=inDataDir,proto3" json:"in_data_dir,omitempty"`          // it is local, and inside the host's data directory
-	ServerAddress string                 `protobuf:"bytes,3,opt,name=server_address,json=serverAddress,proto3" json:"server_address,omitempty"` // of the NFS or SMB server that it is mounted from
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
-}
-
-func (x *FolderDisk) Reset() {
-	*x = FolderDisk{}
-	mi := &file_agent_proto_msgTypes[129]
-	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-	ms.StoreMessageInfo(mi)
-}
-
-func (x *FolderDisk) String() string {
-	return protoimpl.X.MessageStringOf(x)
-}
-
-func (*FolderDisk) ProtoMessage() {}
-
-func (x *FolderDisk) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[129]
-	if x != nil {
-		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-		if ms.LoadMessageInfo() == nil {
-			ms.StoreMessageInfo(mi)
-		}
-		return ms
-	}
-	return mi.MessageOf(x)
-}
-
-// Deprecated: Use FolderDisk.ProtoReflect.Descriptor instead.
-func (*FolderDisk) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{129}
-}
-
-func (x *FolderDisk) GetLocal() bool {
-	if x != nil {
-		return x.Local
-	}
-	return false
-}
-
-func (x *FolderDisk) GetInDataDir() bool {
-	if x != nil {
-		return x.InDataDir
-	}
-	return false
-}
-
-func (x *FolderDisk) GetServerAddress() string {
-	if x != nil {
-		return x.ServerAddress
-	}
-	return ""
-}
-
-// RepositoryCall is one operation on a repository. The reply's data is a RepositoryResult.
-type RepositoryCall struct {
-	state      protoimpl.MessageState `protogen:"open.v1"`
-	Place      string                 `protobuf:"bytes,1,opt,name=place,proto3" json:"place,omitempty"`                                 // empty is the host's own repository, on hosts with the feature "replication"
-	Id         string                 `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"`                                       // of the repository that must be at the place; empty accepts any
-	Owner      string                 `protobuf:"bytes,3,opt,name=owner,proto3" json:"owner,omitempty"`                                 // operations that write or delete fail unless this cloud owns the repository
-	PeerCopies bool                   `protobuf:"varint,1900,opt,name=peer_copies,json=peerCopies,proto3" json:"peer_copies,omitempty"` // instead of place: the repository in HostStatus.peer_copies
-	// Types that are valid to be assigned to Operation:
-	//
-	//	*RepositoryCall_Inspect_
-	//	*RepositoryCall_Claim_
-	//	*RepositoryCall_PutState_
-	//	*RepositoryCall_GetState
-	//	*RepositoryCall_Delete_
-	//	*RepositoryCall_Check_
-	//	*RepositoryCall_StoreImage_
-	//	*RepositoryCall_Mirror_
-	//	*RepositoryCall_PutBlob
-	//	*RepositoryCall_GetBlob
-	//	*RepositoryCall_ListBlobs
-	//	*RepositoryCall_DeleteBlobs
-	Operation     isRepositoryCall_Operation `protobuf_oneof:"operation"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
-}
-
-func (x *RepositoryCall) Reset() {
-	*x = RepositoryCall{}
-	mi := &file_agent_proto_msgTypes[130]
-	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-	ms.StoreMessageInfo(mi)
-}
-
-func (x *RepositoryCall) String() string {
-	return protoimpl.X.MessageStringOf(x)
-}
-
-func (*RepositoryCall) ProtoMessage() {}
-
-func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[130]
-	if x != nil {
-		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-		if ms.LoadMessageInfo() == nil {
-			ms.StoreMessageInfo(mi)
-		}
-		return ms
-	}
-	return mi.MessageOf(x)
-}
-
-// Deprecated: Use RepositoryCall.ProtoReflect.Descriptor instead.
-func (*RepositoryCall) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{130}
-}
-
-func (x *RepositoryCall) GetPlace() string {
-	if x != nil {
-		return x.Place
-	}
-	return ""
-}
-
-func (x *RepositoryCall) GetId() string {
-	if x != nil {
-		return x.Id
-	}
-	return ""
-}
-
-func (x *RepositoryCall) GetOwner() string {
-	if x != nil {
-		return x.Owner
-	}
-	return ""
-}
-
-func (x *RepositoryCall) GetPeerCopies() bool {
-	if x != nil {
-		return x.PeerCopies
-	}
-	return false
-}
-
-func (x *RepositoryCall) GetOperation() isRepositoryCall_Operation {
-	if x != nil {
-		return x.Operation
-	}
-	return nil
-}
-
-func (x *RepositoryCall) GetInspect() *RepositoryCall_Inspect {
-	if x != nil {
-		if x, ok := x.Operation.(*RepositoryCall_Inspect_); ok {
-			return x.Inspect
-		}
-	}
-	return nil
-}
-
-func (x *RepositoryCall) GetClaim() *RepositoryCall_Claim {
-	if x != nil {
-		if x, ok := x.Operation.(*RepositoryCall_Claim_); ok {
-			return x.Claim
-		}
-	}
-	return nil
-}
-
-func (x *RepositoryCall) GetPutState() *RepositoryCall_PutState {
-	if x != nil {
-		if x, ok := x.Operation.(*RepositoryCall_PutState_); ok {
-			return x.PutState
-		}
-	}
-	return nil
-}
-
-func (x *RepositoryCall) GetGetState() string {
-	if x != nil {
-		if x, ok := x.Operation.(*RepositoryCall_GetState); ok {
-			return x.GetState
-		}
-	}
-	return ""
-}
-
-func (x *RepositoryCall) GetDelete() *RepositoryCall_Delete {
-	if x != nil {
-		if x, ok := x.Operation.(*RepositoryCall_Delete_); ok {
-			return x.Delete
-		}
-	}
-	return nil
-}
-
-func (x *RepositoryCall) GetCheck() *RepositoryCall_Check {
-	if x != nil {
-		if x, ok := x.Operation.(*RepositoryCall_Check_); ok {
-			return x.Check
-		}
-	}
-	return nil
-}
-
-func (x *RepositoryCall) GetStoreImage() *RepositoryCall_StoreImage {
-	if x != nil {
-		if x, ok := x.Operation.(*RepositoryCall_StoreImage_); ok {
-			return x.StoreImage
-		}
-	}
-	return nil
-}
-
-func (x *RepositoryCall) GetMirror() *RepositoryCall_Mirror {
-	if x != nil {
-		if x, ok := x.Operation.(*RepositoryCall_Mirror_); ok {
-			return x.Mirror
-		}
-	}
-	return nil
-}
-
-func (x *RepositoryCall) GetPutBlob() *RepositoryCall_Blob {
-	if x != nil {
-		if x, ok := x.Operation.(*RepositoryCall_PutBlob); ok {
-			return x.PutBlob
-		}
-	}
-	return nil
-}
-
-func (x *RepositoryCall) GetGetBlob() *RepositoryCall_Blob {
-	if x != nil {
-		if x, ok := x.Operation.(*RepositoryCall_GetBlob); ok {
-			return x.GetBlob
-		}
-	}
-	return nil
-}
-
-func (x *RepositoryCall) GetListBlobs() *RepositoryCall_Blobs {
-	if x != nil {
-		if x, ok := x.Operation.(*RepositoryCall_ListBlobs); ok {
-			return x.ListBlobs
-		}
-	}
-	return nil
-}
-
-func (x *RepositoryCall) GetDeleteBlobs() *RepositoryCall_Blobs {
-	if x != nil {
-		if x, ok := x.Operation.(*RepositoryCall_DeleteBlobs); ok {
-			return x.DeleteBlobs
-		}
-	}
-	return nil
-}
-
-type isRepositoryCall_Operation interface {
-	isRepositoryCall_Operation()
-}
-
-type RepositoryCall_Inspect_ struct {
-	Inspect *RepositoryCall_Inspect `protobuf:"bytes,4,opt,name=inspect,proto3,oneof"`
-}
-
-type RepositoryCall_Claim_ struct {
-	Claim *RepositoryCall_Claim `protobuf:"bytes,5,opt,name=claim,proto3,oneof"`
-}
-
-type RepositoryCall_PutState_ struct {
-	PutState *RepositoryCall_PutState `protobuf:"bytes,6,opt,name=put_state,json=putState,proto3,oneof"`
-}
-
-type RepositoryCall_GetState struct {
-	GetState string `protobuf:"bytes,7,opt,name=get_state,json=getState,proto3,oneof"` // its name
-}
-
-type RepositoryCall_Delete_ struct {
-	Delete *RepositoryCall_Delete `protobuf:"bytes,8,opt,name=delete,proto3,oneof"`
-}
-
-type RepositoryCall_Check_ struct {
-	Check *RepositoryCall_Check `protobuf:"bytes,9,opt,name=check,proto3,oneof"`
-}
-
-type RepositoryCall_StoreImage_ struct {
-	StoreImage *RepositoryCall_StoreImage `protobuf:"bytes,10,opt,name=store_image,json=storeImage,proto3,oneof"`
-}
-
-type RepositoryCall_Mirror_ struct {
-	Mirror *RepositoryCall_Mirror `protobuf:"bytes,11,opt,name=mirror,proto3,oneof"`
-}
-
-type RepositoryCall_PutBlob struct {
-	// These need the host feature bucket-backups.
-	PutBlob *RepositoryCall_Blob `protobuf:"bytes,12,opt,name=put_blob,json=putBlob,proto3,oneof"`
-}
-
-type RepositoryCall_GetBlob struct {
-	GetBlob *RepositoryCall_Blob `protobuf:"bytes,13,opt,name=get_blob,json=getBlob,proto3,oneof"`
-}
-
-type RepositoryCall_ListBlobs struct {
-	ListBlobs *RepositoryCall_Blobs `protobuf:"bytes,14,opt,name=list_blobs,json=listBlobs,proto3,oneof"` // without a folder, it lists the folders of buckets
-}
-
-type RepositoryCall_DeleteBlobs struct {
-	DeleteBlobs *RepositoryCall_Blobs `protobuf:"bytes,15,opt,name=delete_blobs,json=deleteBlobs,proto3,oneof"`
-}
-
-func (*RepositoryCall_Inspect_) isRepositoryCall_Operation() {}
-
-func (*RepositoryCall_Claim_) isRepositoryCall_Operation() {}
-
-func (*RepositoryCall_PutState_) isRepositoryCall_Operation() {}
-
-func (*RepositoryCall_GetState) isRepositoryCall_Operation() {}
-
-func (*RepositoryCall_Delete_) isRepositoryCall_Operation() {}
-
-func (*RepositoryCall_Check_) isRepositoryCall_Operation() {}
-
-func (*RepositoryCall_StoreImage_) isRepositoryCall_Operation() {}
-
-func (*RepositoryCall_Mirror_) isRepositoryCall_Operation() {}
-
-func (*RepositoryCall_PutBlob) isRepositoryCall_Operation() {}
-
-func (*RepositoryCall_GetBlob) isRepositoryCall_Operation() {}
-
-func (*RepositoryCall_ListBlobs) isRepositoryCall_Operation() {}
-
-func (*RepositoryCall_DeleteBlobs) isRepositoryCall_Operation() {}
-
-type RepositoryResult struct {
-	state        protoimpl.MessageState `protogen:"open.v1"`
-	Id           string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
-	Owner        string                 `protobuf:"bytes,2,opt,name=owner,proto3" json:"owner,omitempty"`
-	States       []string               `protobuf:"bytes,3,rep,name=states,proto3" json:"states,omitempty"`
-	HasSnapshots bool                   `protobuf:"varint,4,opt,name=has_snapshots,json=hasSnapshots,proto3" json:"has_snapshots,omitempty"`
-	Sealed       []byte                 `protobuf:"bytes,5,opt,name=sealed,proto3" json:"sealed,omitempty"`
-	// damage says what is missing or altered. Other failures are errors of the command.
-	Damage        string   `protobuf:"bytes,6,opt,name=damage,proto3" json:"damage,omitempty"`
-	Read          int64    `protobuf:"varint,7,opt,name=read,proto3" json:"read,omitempty"`       // bytes
-	Skipped       bool     `protobuf:"varint,8,opt,name=skipped,proto3" json:"skipped,omitempty"` // some blocks were listed and not read
-	Names         []string `protobuf:"bytes,9,rep,name=names,proto3" json:"names,omitempty"`      // of list_blobs
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
-}
-
-func (x *RepositoryResult) Reset() {
-	*x = RepositoryResult{}
-	mi := &file_agent_proto_msgTypes[131]
-	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-	ms.StoreMessageInfo(mi)
-}
-
-func (x *RepositoryResult) String() string {
-	return protoimpl.X.MessageStringOf(x)
-}
-
-func (*RepositoryResult) ProtoMessage() {}
-
-func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[131]
-	if x != nil {
-		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-		if ms.LoadMessageInfo() == nil {
-			ms.StoreMessageInfo(mi)
-		}
-		return ms
-	}
-	return mi.MessageOf(x)
-}
-
-// Deprecated: Use RepositoryResult.ProtoReflect.Descriptor instead.
-func (*RepositoryResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{131}
-}
-
-func (x *RepositoryResult) GetId() string {
-	if x != nil {
-		return x.Id
-	}
-	return ""
-}
-
-func (x *RepositoryResult) GetOwner() string {
-	if x != nil {
-		return x.Owner
-	}
-	return ""
-}
-
-func (x *RepositoryResult) GetStates() []string {
-	if x != nil {
-		return x.States
-	}
-	return nil
-}
-
-func (x *RepositoryResult) GetHasSnapshots() bool {
-	if x != nil {
-		return x.HasSnapshots
-	}
-	return false
-}
-
-func (x *RepositoryResult) GetSealed() []byte {
-	if x != nil {
-		return x.Sealed
-	}
-	return nil
-}
-
-func (x *RepositoryResult) GetDamage() string {
-	if x != nil {
-		return x.Damage
-	}
-	return ""
-}
-
-func (x *RepositoryResult) GetRead() int64 {
-	if x != nil {
-		return x.Read
-	}
-	return 0
-}
-
-func (x *RepositoryResult) GetSkipped() bool {
-	if x != nil {
-		return x.Skipped
-	}
-	return false
-}
-
-func (x *RepositoryResult) GetNames() []string {
-	if x != nil {
-		return x.Names
-	}
-	return nil
 }
 
 // SetAside tells the host to rename its files or Ceph images of volumes that are not assigned to it. The reply's data lists
@@ -13495,7 +12626,7 @@ type SetAside struct {
 
 func (x *SetAside) Reset() {
 	*x = SetAside{}
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13507,7 +12638,7 @@ func (x *SetAside) String() string {
 func (*SetAside) ProtoMessage() {}
 
 func (x *SetAside) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13520,7 +12651,7 @@ func (x *SetAside) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetAside.ProtoReflect.Descriptor instead.
 func (*SetAside) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{132}
+	return file_agent_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *SetAside) GetVolumes() []string {
@@ -13541,7 +12672,7 @@ type MoveRepository struct {
 
 func (x *MoveRepository) Reset() {
 	*x = MoveRepository{}
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13553,7 +12684,7 @@ func (x *MoveRepository) String() string {
 func (*MoveRepository) ProtoMessage() {}
 
 func (x *MoveRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13566,7 +12697,7 @@ func (x *MoveRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveRepository.ProtoReflect.Descriptor instead.
 func (*MoveRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{133}
+	return file_agent_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *MoveRepository) GetPlace() string {
@@ -13589,7 +12720,7 @@ type KeepState struct {
 
 func (x *KeepState) Reset() {
 	*x = KeepState{}
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13601,7 +12732,7 @@ func (x *KeepState) String() string {
 func (*KeepState) ProtoMessage() {}
 
 func (x *KeepState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13614,7 +12745,7 @@ func (x *KeepState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeepState.ProtoReflect.Descriptor instead.
 func (*KeepState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{134}
+	return file_agent_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *KeepState) GetName() string {
@@ -13659,7 +12790,7 @@ type VerifySnapshot struct {
 
 func (x *VerifySnapshot) Reset() {
 	*x = VerifySnapshot{}
-	mi := &file_agent_proto_msgTypes[135]
+	mi := &file_agent_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13671,7 +12802,7 @@ func (x *VerifySnapshot) String() string {
 func (*VerifySnapshot) ProtoMessage() {}
 
 func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[135]
+	mi := &file_agent_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13684,7 +12815,7 @@ func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerifySnapshot.ProtoReflect.Descriptor instead.
 func (*VerifySnapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{135}
+	return file_agent_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *VerifySnapshot) GetSnapshot() string {
@@ -13731,7 +12862,7 @@ type ListBlocks struct {
 
 func (x *ListBlocks) Reset() {
 	*x = ListBlocks{}
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13743,7 +12874,7 @@ func (x *ListBlocks) String() string {
 func (*ListBlocks) ProtoMessage() {}
 
 func (x *ListBlocks) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13756,7 +12887,7 @@ func (x *ListBlocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBlocks.ProtoReflect.Descriptor instead.
 func (*ListBlocks) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{136}
+	return file_agent_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *ListBlocks) GetSnapshot() string {
@@ -13812,7 +12943,7 @@ type BlockList struct {
 
 func (x *BlockList) Reset() {
 	*x = BlockList{}
-	mi := &file_agent_proto_msgTypes[137]
+	mi := &file_agent_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13824,7 +12955,7 @@ func (x *BlockList) String() string {
 func (*BlockList) ProtoMessage() {}
 
 func (x *BlockList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[137]
+	mi := &file_agent_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13837,7 +12968,7 @@ func (x *BlockList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BlockList.ProtoReflect.Descriptor instead.
 func (*BlockList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{137}
+	return file_agent_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *BlockList) GetIndexes() []int64 {
@@ -13873,7 +13004,7 @@ type GetBlock struct {
 
 func (x *GetBlock) Reset() {
 	*x = GetBlock{}
-	mi := &file_agent_proto_msgTypes[138]
+	mi := &file_agent_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13885,7 +13016,7 @@ func (x *GetBlock) String() string {
 func (*GetBlock) ProtoMessage() {}
 
 func (x *GetBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[138]
+	mi := &file_agent_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13898,7 +13029,7 @@ func (x *GetBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetBlock.ProtoReflect.Descriptor instead.
 func (*GetBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{138}
+	return file_agent_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *GetBlock) GetSnapshot() string {
@@ -13936,7 +13067,7 @@ type PutBlock struct {
 
 func (x *PutBlock) Reset() {
 	*x = PutBlock{}
-	mi := &file_agent_proto_msgTypes[139]
+	mi := &file_agent_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13948,7 +13079,7 @@ func (x *PutBlock) String() string {
 func (*PutBlock) ProtoMessage() {}
 
 func (x *PutBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[139]
+	mi := &file_agent_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13961,7 +13092,7 @@ func (x *PutBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutBlock.ProtoReflect.Descriptor instead.
 func (*PutBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{139}
+	return file_agent_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *PutBlock) GetSnapshot() string {
@@ -14010,7 +13141,7 @@ type EndKept struct {
 
 func (x *EndKept) Reset() {
 	*x = EndKept{}
-	mi := &file_agent_proto_msgTypes[140]
+	mi := &file_agent_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14022,7 +13153,7 @@ func (x *EndKept) String() string {
 func (*EndKept) ProtoMessage() {}
 
 func (x *EndKept) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[140]
+	mi := &file_agent_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14035,7 +13166,7 @@ func (x *EndKept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndKept.ProtoReflect.Descriptor instead.
 func (*EndKept) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{140}
+	return file_agent_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *EndKept) GetInstanceId() string {
@@ -14062,7 +13193,7 @@ type ConsoleOutput struct {
 
 func (x *ConsoleOutput) Reset() {
 	*x = ConsoleOutput{}
-	mi := &file_agent_proto_msgTypes[141]
+	mi := &file_agent_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14074,7 +13205,7 @@ func (x *ConsoleOutput) String() string {
 func (*ConsoleOutput) ProtoMessage() {}
 
 func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[141]
+	mi := &file_agent_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14087,7 +13218,7 @@ func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsoleOutput.ProtoReflect.Descriptor instead.
 func (*ConsoleOutput) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{141}
+	return file_agent_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *ConsoleOutput) GetInstanceId() string {
@@ -14114,7 +13245,7 @@ type OpenConsole struct {
 
 func (x *OpenConsole) Reset() {
 	*x = OpenConsole{}
-	mi := &file_agent_proto_msgTypes[142]
+	mi := &file_agent_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14126,7 +13257,7 @@ func (x *OpenConsole) String() string {
 func (*OpenConsole) ProtoMessage() {}
 
 func (x *OpenConsole) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[142]
+	mi := &file_agent_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14139,7 +13270,7 @@ func (x *OpenConsole) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenConsole.ProtoReflect.Descriptor instead.
 func (*OpenConsole) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{142}
+	return file_agent_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *OpenConsole) GetInstanceId() string {
@@ -14167,7 +13298,7 @@ type OpenScreen struct {
 
 func (x *OpenScreen) Reset() {
 	*x = OpenScreen{}
-	mi := &file_agent_proto_msgTypes[143]
+	mi := &file_agent_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14179,7 +13310,7 @@ func (x *OpenScreen) String() string {
 func (*OpenScreen) ProtoMessage() {}
 
 func (x *OpenScreen) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[143]
+	mi := &file_agent_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14192,7 +13323,7 @@ func (x *OpenScreen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenScreen.ProtoReflect.Descriptor instead.
 func (*OpenScreen) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{143}
+	return file_agent_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *OpenScreen) GetInstanceId() string {
@@ -14223,7 +13354,7 @@ type OpenTunnel struct {
 
 func (x *OpenTunnel) Reset() {
 	*x = OpenTunnel{}
-	mi := &file_agent_proto_msgTypes[144]
+	mi := &file_agent_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14235,7 +13366,7 @@ func (x *OpenTunnel) String() string {
 func (*OpenTunnel) ProtoMessage() {}
 
 func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[144]
+	mi := &file_agent_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14248,7 +13379,7 @@ func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenTunnel.ProtoReflect.Descriptor instead.
 func (*OpenTunnel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{144}
+	return file_agent_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *OpenTunnel) GetTunnel() string {
@@ -14288,7 +13419,7 @@ type ExplainBoot struct {
 
 func (x *ExplainBoot) Reset() {
 	*x = ExplainBoot{}
-	mi := &file_agent_proto_msgTypes[145]
+	mi := &file_agent_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14300,7 +13431,7 @@ func (x *ExplainBoot) String() string {
 func (*ExplainBoot) ProtoMessage() {}
 
 func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[145]
+	mi := &file_agent_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14313,7 +13444,7 @@ func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainBoot.ProtoReflect.Descriptor instead.
 func (*ExplainBoot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{145}
+	return file_agent_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *ExplainBoot) GetInstanceId() string {
@@ -14340,7 +13471,7 @@ type Probe struct {
 
 func (x *Probe) Reset() {
 	*x = Probe{}
-	mi := &file_agent_proto_msgTypes[146]
+	mi := &file_agent_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14352,7 +13483,7 @@ func (x *Probe) String() string {
 func (*Probe) ProtoMessage() {}
 
 func (x *Probe) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[146]
+	mi := &file_agent_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14365,7 +13496,7 @@ func (x *Probe) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Probe.ProtoReflect.Descriptor instead.
 func (*Probe) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{146}
+	return file_agent_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *Probe) GetVpcId() string {
@@ -14439,7 +13570,7 @@ type ProbeResult struct {
 
 func (x *ProbeResult) Reset() {
 	*x = ProbeResult{}
-	mi := &file_agent_proto_msgTypes[147]
+	mi := &file_agent_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14451,7 +13582,7 @@ func (x *ProbeResult) String() string {
 func (*ProbeResult) ProtoMessage() {}
 
 func (x *ProbeResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[147]
+	mi := &file_agent_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14464,7 +13595,7 @@ func (x *ProbeResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProbeResult.ProtoReflect.Descriptor instead.
 func (*ProbeResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{147}
+	return file_agent_proto_rawDescGZIP(), []int{140}
 }
 
 func (x *ProbeResult) GetSourcePort() int32 {
@@ -14522,7 +13653,7 @@ type Counter struct {
 
 func (x *Counter) Reset() {
 	*x = Counter{}
-	mi := &file_agent_proto_msgTypes[148]
+	mi := &file_agent_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14534,7 +13665,7 @@ func (x *Counter) String() string {
 func (*Counter) ProtoMessage() {}
 
 func (x *Counter) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[148]
+	mi := &file_agent_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14547,7 +13678,7 @@ func (x *Counter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Counter.ProtoReflect.Descriptor instead.
 func (*Counter) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{148}
+	return file_agent_proto_rawDescGZIP(), []int{141}
 }
 
 func (x *Counter) GetVpcId() string {
@@ -14589,7 +13720,7 @@ type Watch struct {
 
 func (x *Watch) Reset() {
 	*x = Watch{}
-	mi := &file_agent_proto_msgTypes[149]
+	mi := &file_agent_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14601,7 +13732,7 @@ func (x *Watch) String() string {
 func (*Watch) ProtoMessage() {}
 
 func (x *Watch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[149]
+	mi := &file_agent_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14614,7 +13745,7 @@ func (x *Watch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Watch.ProtoReflect.Descriptor instead.
 func (*Watch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{149}
+	return file_agent_proto_rawDescGZIP(), []int{142}
 }
 
 func (x *Watch) GetName() string {
@@ -14677,7 +13808,7 @@ type EndWatch struct {
 
 func (x *EndWatch) Reset() {
 	*x = EndWatch{}
-	mi := &file_agent_proto_msgTypes[150]
+	mi := &file_agent_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14689,7 +13820,7 @@ func (x *EndWatch) String() string {
 func (*EndWatch) ProtoMessage() {}
 
 func (x *EndWatch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[150]
+	mi := &file_agent_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14702,7 +13833,7 @@ func (x *EndWatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndWatch.ProtoReflect.Descriptor instead.
 func (*EndWatch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{150}
+	return file_agent_proto_rawDescGZIP(), []int{143}
 }
 
 func (x *EndWatch) GetName() string {
@@ -14735,7 +13866,7 @@ type WatchResult struct {
 
 func (x *WatchResult) Reset() {
 	*x = WatchResult{}
-	mi := &file_agent_proto_msgTypes[151]
+	mi := &file_agent_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14747,7 +13878,7 @@ func (x *WatchResult) String() string {
 func (*WatchResult) ProtoMessage() {}
 
 func (x *WatchResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[151]
+	mi := &file_agent_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14760,7 +13891,7 @@ func (x *WatchResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchResult.ProtoReflect.Descriptor instead.
 func (*WatchResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{151}
+	return file_agent_proto_rawDescGZIP(), []int{144}
 }
 
 func (x *WatchResult) GetArrived() string {
@@ -14825,7 +13956,7 @@ type Sighting struct {
 
 func (x *Sighting) Reset() {
 	*x = Sighting{}
-	mi := &file_agent_proto_msgTypes[152]
+	mi := &file_agent_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14837,7 +13968,7 @@ func (x *Sighting) String() string {
 func (*Sighting) ProtoMessage() {}
 
 func (x *Sighting) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[152]
+	mi := &file_agent_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14850,7 +13981,7 @@ func (x *Sighting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sighting.ProtoReflect.Descriptor instead.
 func (*Sighting) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{152}
+	return file_agent_proto_rawDescGZIP(), []int{145}
 }
 
 func (x *Sighting) GetLink() string {
@@ -14894,7 +14025,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_agent_proto_msgTypes[153]
+	mi := &file_agent_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14906,7 +14037,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[153]
+	mi := &file_agent_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14919,7 +14050,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{153}
+	return file_agent_proto_rawDescGZIP(), []int{146}
 }
 
 func (x *Reply) GetId() uint64 {
@@ -14970,7 +14101,7 @@ type Chunk struct {
 
 func (x *Chunk) Reset() {
 	*x = Chunk{}
-	mi := &file_agent_proto_msgTypes[154]
+	mi := &file_agent_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14982,7 +14113,7 @@ func (x *Chunk) String() string {
 func (*Chunk) ProtoMessage() {}
 
 func (x *Chunk) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[154]
+	mi := &file_agent_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14995,7 +14126,7 @@ func (x *Chunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chunk.ProtoReflect.Descriptor instead.
 func (*Chunk) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{154}
+	return file_agent_proto_rawDescGZIP(), []int{147}
 }
 
 func (x *Chunk) GetTunnel() string {
@@ -15047,7 +14178,7 @@ type Visitor struct {
 
 func (x *Visitor) Reset() {
 	*x = Visitor{}
-	mi := &file_agent_proto_msgTypes[155]
+	mi := &file_agent_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15059,7 +14190,7 @@ func (x *Visitor) String() string {
 func (*Visitor) ProtoMessage() {}
 
 func (x *Visitor) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[155]
+	mi := &file_agent_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15072,7 +14203,7 @@ func (x *Visitor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Visitor.ProtoReflect.Descriptor instead.
 func (*Visitor) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{155}
+	return file_agent_proto_rawDescGZIP(), []int{148}
 }
 
 func (x *Visitor) GetEndpointNode() string {
@@ -15111,7 +14242,7 @@ type TrustRequest struct {
 
 func (x *TrustRequest) Reset() {
 	*x = TrustRequest{}
-	mi := &file_agent_proto_msgTypes[156]
+	mi := &file_agent_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15123,7 +14254,7 @@ func (x *TrustRequest) String() string {
 func (*TrustRequest) ProtoMessage() {}
 
 func (x *TrustRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[156]
+	mi := &file_agent_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15136,7 +14267,7 @@ func (x *TrustRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustRequest.ProtoReflect.Descriptor instead.
 func (*TrustRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{156}
+	return file_agent_proto_rawDescGZIP(), []int{149}
 }
 
 type TrustReply struct {
@@ -15148,7 +14279,7 @@ type TrustReply struct {
 
 func (x *TrustReply) Reset() {
 	*x = TrustReply{}
-	mi := &file_agent_proto_msgTypes[157]
+	mi := &file_agent_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15160,7 +14291,7 @@ func (x *TrustReply) String() string {
 func (*TrustReply) ProtoMessage() {}
 
 func (x *TrustReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[157]
+	mi := &file_agent_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15173,7 +14304,7 @@ func (x *TrustReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustReply.ProtoReflect.Descriptor instead.
 func (*TrustReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{157}
+	return file_agent_proto_rawDescGZIP(), []int{150}
 }
 
 func (x *TrustReply) GetPem() []byte {
@@ -15194,7 +14325,7 @@ type CredentialsRequest struct {
 
 func (x *CredentialsRequest) Reset() {
 	*x = CredentialsRequest{}
-	mi := &file_agent_proto_msgTypes[158]
+	mi := &file_agent_proto_msgTypes[151]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15206,7 +14337,7 @@ func (x *CredentialsRequest) String() string {
 func (*CredentialsRequest) ProtoMessage() {}
 
 func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[158]
+	mi := &file_agent_proto_msgTypes[151]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15219,7 +14350,7 @@ func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CredentialsRequest.ProtoReflect.Descriptor instead.
 func (*CredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{158}
+	return file_agent_proto_rawDescGZIP(), []int{151}
 }
 
 func (x *CredentialsRequest) GetHostId() string {
@@ -15251,7 +14382,7 @@ type RoleCredentials struct {
 
 func (x *RoleCredentials) Reset() {
 	*x = RoleCredentials{}
-	mi := &file_agent_proto_msgTypes[159]
+	mi := &file_agent_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15263,7 +14394,7 @@ func (x *RoleCredentials) String() string {
 func (*RoleCredentials) ProtoMessage() {}
 
 func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[159]
+	mi := &file_agent_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15276,7 +14407,7 @@ func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoleCredentials.ProtoReflect.Descriptor instead.
 func (*RoleCredentials) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{159}
+	return file_agent_proto_rawDescGZIP(), []int{152}
 }
 
 func (x *RoleCredentials) GetRole() string {
@@ -15332,7 +14463,7 @@ type ConnectKeysRequest struct {
 
 func (x *ConnectKeysRequest) Reset() {
 	*x = ConnectKeysRequest{}
-	mi := &file_agent_proto_msgTypes[160]
+	mi := &file_agent_proto_msgTypes[153]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15344,7 +14475,7 @@ func (x *ConnectKeysRequest) String() string {
 func (*ConnectKeysRequest) ProtoMessage() {}
 
 func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[160]
+	mi := &file_agent_proto_msgTypes[153]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15357,7 +14488,7 @@ func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysRequest.ProtoReflect.Descriptor instead.
 func (*ConnectKeysRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{160}
+	return file_agent_proto_rawDescGZIP(), []int{153}
 }
 
 func (x *ConnectKeysRequest) GetHostId() string {
@@ -15388,7 +14519,7 @@ type ConnectKeysReply struct {
 
 func (x *ConnectKeysReply) Reset() {
 	*x = ConnectKeysReply{}
-	mi := &file_agent_proto_msgTypes[161]
+	mi := &file_agent_proto_msgTypes[154]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15400,7 +14531,7 @@ func (x *ConnectKeysReply) String() string {
 func (*ConnectKeysReply) ProtoMessage() {}
 
 func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[161]
+	mi := &file_agent_proto_msgTypes[154]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15413,7 +14544,7 @@ func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysReply.ProtoReflect.Descriptor instead.
 func (*ConnectKeysReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{161}
+	return file_agent_proto_rawDescGZIP(), []int{154}
 }
 
 func (x *ConnectKeysReply) GetKeys() map[string]string {
@@ -15448,7 +14579,7 @@ type CephRequest struct {
 
 func (x *CephRequest) Reset() {
 	*x = CephRequest{}
-	mi := &file_agent_proto_msgTypes[162]
+	mi := &file_agent_proto_msgTypes[155]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15460,7 +14591,7 @@ func (x *CephRequest) String() string {
 func (*CephRequest) ProtoMessage() {}
 
 func (x *CephRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[162]
+	mi := &file_agent_proto_msgTypes[155]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15473,7 +14604,7 @@ func (x *CephRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CephRequest.ProtoReflect.Descriptor instead.
 func (*CephRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{162}
+	return file_agent_proto_rawDescGZIP(), []int{155}
 }
 
 func (x *CephRequest) GetJson() []byte {
@@ -15493,7 +14624,7 @@ type MeterReport struct {
 
 func (x *MeterReport) Reset() {
 	*x = MeterReport{}
-	mi := &file_agent_proto_msgTypes[163]
+	mi := &file_agent_proto_msgTypes[156]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15505,7 +14636,7 @@ func (x *MeterReport) String() string {
 func (*MeterReport) ProtoMessage() {}
 
 func (x *MeterReport) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[163]
+	mi := &file_agent_proto_msgTypes[156]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15518,7 +14649,7 @@ func (x *MeterReport) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MeterReport.ProtoReflect.Descriptor instead.
 func (*MeterReport) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{163}
+	return file_agent_proto_rawDescGZIP(), []int{156}
 }
 
 func (x *MeterReport) GetHostId() string {
@@ -15545,7 +14676,7 @@ type NUMANode_HugePages struct {
 
 func (x *NUMANode_HugePages) Reset() {
 	*x = NUMANode_HugePages{}
-	mi := &file_agent_proto_msgTypes[165]
+	mi := &file_agent_proto_msgTypes[158]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15557,7 +14688,7 @@ func (x *NUMANode_HugePages) String() string {
 func (*NUMANode_HugePages) ProtoMessage() {}
 
 func (x *NUMANode_HugePages) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[165]
+	mi := &file_agent_proto_msgTypes[158]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15606,7 +14737,7 @@ type Balancer_Listener struct {
 
 func (x *Balancer_Listener) Reset() {
 	*x = Balancer_Listener{}
-	mi := &file_agent_proto_msgTypes[169]
+	mi := &file_agent_proto_msgTypes[162]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15618,7 +14749,7 @@ func (x *Balancer_Listener) String() string {
 func (*Balancer_Listener) ProtoMessage() {}
 
 func (x *Balancer_Listener) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[169]
+	mi := &file_agent_proto_msgTypes[162]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15728,7 +14859,7 @@ type Balancer_Route struct {
 
 func (x *Balancer_Route) Reset() {
 	*x = Balancer_Route{}
-	mi := &file_agent_proto_msgTypes[170]
+	mi := &file_agent_proto_msgTypes[163]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15740,7 +14871,7 @@ func (x *Balancer_Route) String() string {
 func (*Balancer_Route) ProtoMessage() {}
 
 func (x *Balancer_Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[170]
+	mi := &file_agent_proto_msgTypes[163]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15829,7 +14960,7 @@ type Balancer_Rewrite struct {
 
 func (x *Balancer_Rewrite) Reset() {
 	*x = Balancer_Rewrite{}
-	mi := &file_agent_proto_msgTypes[171]
+	mi := &file_agent_proto_msgTypes[164]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15841,7 +14972,7 @@ func (x *Balancer_Rewrite) String() string {
 func (*Balancer_Rewrite) ProtoMessage() {}
 
 func (x *Balancer_Rewrite) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[171]
+	mi := &file_agent_proto_msgTypes[164]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15883,7 +15014,7 @@ type Balancer_Condition struct {
 
 func (x *Balancer_Condition) Reset() {
 	*x = Balancer_Condition{}
-	mi := &file_agent_proto_msgTypes[172]
+	mi := &file_agent_proto_msgTypes[165]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15895,7 +15026,7 @@ func (x *Balancer_Condition) String() string {
 func (*Balancer_Condition) ProtoMessage() {}
 
 func (x *Balancer_Condition) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[172]
+	mi := &file_agent_proto_msgTypes[165]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15949,7 +15080,7 @@ type Balancer_Share struct {
 
 func (x *Balancer_Share) Reset() {
 	*x = Balancer_Share{}
-	mi := &file_agent_proto_msgTypes[173]
+	mi := &file_agent_proto_msgTypes[166]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15961,7 +15092,7 @@ func (x *Balancer_Share) String() string {
 func (*Balancer_Share) ProtoMessage() {}
 
 func (x *Balancer_Share) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[173]
+	mi := &file_agent_proto_msgTypes[166]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16006,7 +15137,7 @@ type Balancer_TargetGroup struct {
 
 func (x *Balancer_TargetGroup) Reset() {
 	*x = Balancer_TargetGroup{}
-	mi := &file_agent_proto_msgTypes[174]
+	mi := &file_agent_proto_msgTypes[167]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16018,7 +15149,7 @@ func (x *Balancer_TargetGroup) String() string {
 func (*Balancer_TargetGroup) ProtoMessage() {}
 
 func (x *Balancer_TargetGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[174]
+	mi := &file_agent_proto_msgTypes[167]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16099,7 +15230,7 @@ type Balancer_Check struct {
 
 func (x *Balancer_Check) Reset() {
 	*x = Balancer_Check{}
-	mi := &file_agent_proto_msgTypes[175]
+	mi := &file_agent_proto_msgTypes[168]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16111,7 +15242,7 @@ func (x *Balancer_Check) String() string {
 func (*Balancer_Check) ProtoMessage() {}
 
 func (x *Balancer_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[175]
+	mi := &file_agent_proto_msgTypes[168]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16197,7 +15328,7 @@ type Balancer_Target struct {
 
 func (x *Balancer_Target) Reset() {
 	*x = Balancer_Target{}
-	mi := &file_agent_proto_msgTypes[176]
+	mi := &file_agent_proto_msgTypes[169]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16209,7 +15340,7 @@ func (x *Balancer_Target) String() string {
 func (*Balancer_Target) ProtoMessage() {}
 
 func (x *Balancer_Target) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[176]
+	mi := &file_agent_proto_msgTypes[169]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16278,7 +15409,7 @@ type NodeStatus_Health struct {
 
 func (x *NodeStatus_Health) Reset() {
 	*x = NodeStatus_Health{}
-	mi := &file_agent_proto_msgTypes[180]
+	mi := &file_agent_proto_msgTypes[173]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16290,7 +15421,7 @@ func (x *NodeStatus_Health) String() string {
 func (*NodeStatus_Health) ProtoMessage() {}
 
 func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[180]
+	mi := &file_agent_proto_msgTypes[173]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16337,7 +15468,7 @@ type HoldSnapshots_Check struct {
 
 func (x *HoldSnapshots_Check) Reset() {
 	*x = HoldSnapshots_Check{}
-	mi := &file_agent_proto_msgTypes[183]
+	mi := &file_agent_proto_msgTypes[176]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16349,7 +15480,7 @@ func (x *HoldSnapshots_Check) String() string {
 func (*HoldSnapshots_Check) ProtoMessage() {}
 
 func (x *HoldSnapshots_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[183]
+	mi := &file_agent_proto_msgTypes[176]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16393,7 +15524,7 @@ type Mirror_Session struct {
 
 func (x *Mirror_Session) Reset() {
 	*x = Mirror_Session{}
-	mi := &file_agent_proto_msgTypes[185]
+	mi := &file_agent_proto_msgTypes[178]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16405,7 +15536,7 @@ func (x *Mirror_Session) String() string {
 func (*Mirror_Session) ProtoMessage() {}
 
 func (x *Mirror_Session) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[185]
+	mi := &file_agent_proto_msgTypes[178]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16418,7 +15549,7 @@ func (x *Mirror_Session) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror_Session.ProtoReflect.Descriptor instead.
 func (*Mirror_Session) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{84, 0}
+	return file_agent_proto_rawDescGZIP(), []int{82, 0}
 }
 
 func (x *Mirror_Session) GetId() string {
@@ -16478,7 +15609,7 @@ type Mirror_Rule struct {
 
 func (x *Mirror_Rule) Reset() {
 	*x = Mirror_Rule{}
-	mi := &file_agent_proto_msgTypes[186]
+	mi := &file_agent_proto_msgTypes[179]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16490,7 +15621,7 @@ func (x *Mirror_Rule) String() string {
 func (*Mirror_Rule) ProtoMessage() {}
 
 func (x *Mirror_Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[186]
+	mi := &file_agent_proto_msgTypes[179]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16503,7 +15634,7 @@ func (x *Mirror_Rule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror_Rule.ProtoReflect.Descriptor instead.
 func (*Mirror_Rule) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{84, 1}
+	return file_agent_proto_rawDescGZIP(), []int{82, 1}
 }
 
 func (x *Mirror_Rule) GetEgress() bool {
@@ -16565,7 +15696,7 @@ type Mirror_Ports struct {
 
 func (x *Mirror_Ports) Reset() {
 	*x = Mirror_Ports{}
-	mi := &file_agent_proto_msgTypes[187]
+	mi := &file_agent_proto_msgTypes[180]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16577,7 +15708,7 @@ func (x *Mirror_Ports) String() string {
 func (*Mirror_Ports) ProtoMessage() {}
 
 func (x *Mirror_Ports) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[187]
+	mi := &file_agent_proto_msgTypes[180]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16590,7 +15721,7 @@ func (x *Mirror_Ports) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror_Ports.ProtoReflect.Descriptor instead.
 func (*Mirror_Ports) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{84, 2}
+	return file_agent_proto_rawDescGZIP(), []int{82, 2}
 }
 
 func (x *Mirror_Ports) GetFrom() int32 {
@@ -16619,7 +15750,7 @@ type Encryption_Peer struct {
 
 func (x *Encryption_Peer) Reset() {
 	*x = Encryption_Peer{}
-	mi := &file_agent_proto_msgTypes[188]
+	mi := &file_agent_proto_msgTypes[181]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16631,7 +15762,7 @@ func (x *Encryption_Peer) String() string {
 func (*Encryption_Peer) ProtoMessage() {}
 
 func (x *Encryption_Peer) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[188]
+	mi := &file_agent_proto_msgTypes[181]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16644,7 +15775,7 @@ func (x *Encryption_Peer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Encryption_Peer.ProtoReflect.Descriptor instead.
 func (*Encryption_Peer) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{85, 0}
+	return file_agent_proto_rawDescGZIP(), []int{83, 0}
 }
 
 func (x *Encryption_Peer) GetHostId() string {
@@ -16685,7 +15816,7 @@ type ReadFiles_Snapshot struct {
 
 func (x *ReadFiles_Snapshot) Reset() {
 	*x = ReadFiles_Snapshot{}
-	mi := &file_agent_proto_msgTypes[189]
+	mi := &file_agent_proto_msgTypes[182]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16697,7 +15828,7 @@ func (x *ReadFiles_Snapshot) String() string {
 func (*ReadFiles_Snapshot) ProtoMessage() {}
 
 func (x *ReadFiles_Snapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[189]
+	mi := &file_agent_proto_msgTypes[182]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16710,7 +15841,7 @@ func (x *ReadFiles_Snapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadFiles_Snapshot.ProtoReflect.Descriptor instead.
 func (*ReadFiles_Snapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{113, 0}
+	return file_agent_proto_rawDescGZIP(), []int{111, 0}
 }
 
 func (x *ReadFiles_Snapshot) GetId() string {
@@ -16738,7 +15869,7 @@ type HostLoad_Sample struct {
 
 func (x *HostLoad_Sample) Reset() {
 	*x = HostLoad_Sample{}
-	mi := &file_agent_proto_msgTypes[190]
+	mi := &file_agent_proto_msgTypes[183]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16750,7 +15881,7 @@ func (x *HostLoad_Sample) String() string {
 func (*HostLoad_Sample) ProtoMessage() {}
 
 func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[190]
+	mi := &file_agent_proto_msgTypes[183]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16763,7 +15894,7 @@ func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Sample.ProtoReflect.Descriptor instead.
 func (*HostLoad_Sample) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{125, 0}
+	return file_agent_proto_rawDescGZIP(), []int{123, 0}
 }
 
 func (x *HostLoad_Sample) GetLengthMs() int64 {
@@ -16800,7 +15931,7 @@ type HostLoad_Guest struct {
 
 func (x *HostLoad_Guest) Reset() {
 	*x = HostLoad_Guest{}
-	mi := &file_agent_proto_msgTypes[191]
+	mi := &file_agent_proto_msgTypes[184]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16812,7 +15943,7 @@ func (x *HostLoad_Guest) String() string {
 func (*HostLoad_Guest) ProtoMessage() {}
 
 func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[191]
+	mi := &file_agent_proto_msgTypes[184]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16825,7 +15956,7 @@ func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Guest.ProtoReflect.Descriptor instead.
 func (*HostLoad_Guest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{125, 1}
+	return file_agent_proto_rawDescGZIP(), []int{123, 1}
 }
 
 func (x *HostLoad_Guest) GetInstanceId() string {
@@ -16856,536 +15987,6 @@ func (x *HostLoad_Guest) GetMemoryMib() int64 {
 	return 0
 }
 
-// Blob is a part of a bucket's backup. The server encrypts it.
-type RepositoryCall_Blob struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Folder        string                 `protobuf:"bytes,1,opt,name=folder,proto3" json:"folder,omitempty"`
-	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
-	Sealed        []byte                 `protobuf:"bytes,3,opt,name=sealed,proto3" json:"sealed,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
-}
-
-func (x *RepositoryCall_Blob) Reset() {
-	*x = RepositoryCall_Blob{}
-	mi := &file_agent_proto_msgTypes[193]
-	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-	ms.StoreMessageInfo(mi)
-}
-
-func (x *RepositoryCall_Blob) String() string {
-	return protoimpl.X.MessageStringOf(x)
-}
-
-func (*RepositoryCall_Blob) ProtoMessage() {}
-
-func (x *RepositoryCall_Blob) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[193]
-	if x != nil {
-		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-		if ms.LoadMessageInfo() == nil {
-			ms.StoreMessageInfo(mi)
-		}
-		return ms
-	}
-	return mi.MessageOf(x)
-}
-
-// Deprecated: Use RepositoryCall_Blob.ProtoReflect.Descriptor instead.
-func (*RepositoryCall_Blob) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{130, 0}
-}
-
-func (x *RepositoryCall_Blob) GetFolder() string {
-	if x != nil {
-		return x.Folder
-	}
-	return ""
-}
-
-func (x *RepositoryCall_Blob) GetName() string {
-	if x != nil {
-		return x.Name
-	}
-	return ""
-}
-
-func (x *RepositoryCall_Blob) GetSealed() []byte {
-	if x != nil {
-		return x.Sealed
-	}
-	return nil
-}
-
-type RepositoryCall_Blobs struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Folder        string                 `protobuf:"bytes,1,opt,name=folder,proto3" json:"folder,omitempty"`
-	Names         []string               `protobuf:"bytes,2,rep,name=names,proto3" json:"names,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
-}
-
-func (x *RepositoryCall_Blobs) Reset() {
-	*x = RepositoryCall_Blobs{}
-	mi := &file_agent_proto_msgTypes[194]
-	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-	ms.StoreMessageInfo(mi)
-}
-
-func (x *RepositoryCall_Blobs) String() string {
-	return protoimpl.X.MessageStringOf(x)
-}
-
-func (*RepositoryCall_Blobs) ProtoMessage() {}
-
-func (x *RepositoryCall_Blobs) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[194]
-	if x != nil {
-		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-		if ms.LoadMessageInfo() == nil {
-			ms.StoreMessageInfo(mi)
-		}
-		return ms
-	}
-	return mi.MessageOf(x)
-}
-
-// Deprecated: Use RepositoryCall_Blobs.ProtoReflect.Descriptor instead.
-func (*RepositoryCall_Blobs) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{130, 1}
-}
-
-func (x *RepositoryCall_Blobs) GetFolder() string {
-	if x != nil {
-		return x.Folder
-	}
-	return ""
-}
-
-func (x *RepositoryCall_Blobs) GetNames() []string {
-	if x != nil {
-		return x.Names
-	}
-	return nil
-}
-
-// Inspect returns the id, the owner and the names of the saved states.
-type RepositoryCall_Inspect struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Create        bool                   `protobuf:"varint,1,opt,name=create,proto3" json:"create,omitempty"`       // a repository is created if the place has none
-	Snapshots     bool                   `protobuf:"varint,2,opt,name=snapshots,proto3" json:"snapshots,omitempty"` // also say whether it holds snapshots
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
-}
-
-func (x *RepositoryCall_Inspect) Reset() {
-	*x = RepositoryCall_Inspect{}
-	mi := &file_agent_proto_msgTypes[195]
-	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-	ms.StoreMessageInfo(mi)
-}
-
-func (x *RepositoryCall_Inspect) String() string {
-	return protoimpl.X.MessageStringOf(x)
-}
-
-func (*RepositoryCall_Inspect) ProtoMessage() {}
-
-func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[195]
-	if x != nil {
-		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-		if ms.LoadMessageInfo() == nil {
-			ms.StoreMessageInfo(mi)
-		}
-		return ms
-	}
-	return mi.MessageOf(x)
-}
-
-// Deprecated: Use RepositoryCall_Inspect.ProtoReflect.Descriptor instead.
-func (*RepositoryCall_Inspect) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{130, 2}
-}
-
-func (x *RepositoryCall_Inspect) GetCreate() bool {
-	if x != nil {
-		return x.Create
-	}
-	return false
-}
-
-func (x *RepositoryCall_Inspect) GetSnapshots() bool {
-	if x != nil {
-		return x.Snapshots
-	}
-	return false
-}
-
-// Claim transfers the repository to owner, if its current owner is still previous.
-type RepositoryCall_Claim struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Previous      string                 `protobuf:"bytes,1,opt,name=previous,proto3" json:"previous,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
-}
-
-func (x *RepositoryCall_Claim) Reset() {
-	*x = RepositoryCall_Claim{}
-	mi := &file_agent_proto_msgTypes[196]
-	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-	ms.StoreMessageInfo(mi)
-}
-
-func (x *RepositoryCall_Claim) String() string {
-	return protoimpl.X.MessageStringOf(x)
-}
-
-func (*RepositoryCall_Claim) ProtoMessage() {}
-
-func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[196]
-	if x != nil {
-		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-		if ms.LoadMessageInfo() == nil {
-			ms.StoreMessageInfo(mi)
-		}
-		return ms
-	}
-	return mi.MessageOf(x)
-}
-
-// Deprecated: Use RepositoryCall_Claim.ProtoReflect.Descriptor instead.
-func (*RepositoryCall_Claim) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{130, 3}
-}
-
-func (x *RepositoryCall_Claim) GetPrevious() string {
-	if x != nil {
-		return x.Previous
-	}
-	return ""
-}
-
-type RepositoryCall_PutState struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
-	Sealed        []byte                 `protobuf:"bytes,2,opt,name=sealed,proto3" json:"sealed,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
-}
-
-func (x *RepositoryCall_PutState) Reset() {
-	*x = RepositoryCall_PutState{}
-	mi := &file_agent_proto_msgTypes[197]
-	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-	ms.StoreMessageInfo(mi)
-}
-
-func (x *RepositoryCall_PutState) String() string {
-	return protoimpl.X.MessageStringOf(x)
-}
-
-func (*RepositoryCall_PutState) ProtoMessage() {}
-
-func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[197]
-	if x != nil {
-		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-		if ms.LoadMessageInfo() == nil {
-			ms.StoreMessageInfo(mi)
-		}
-		return ms
-	}
-	return mi.MessageOf(x)
-}
-
-// Deprecated: Use RepositoryCall_PutState.ProtoReflect.Descriptor instead.
-func (*RepositoryCall_PutState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{130, 4}
-}
-
-func (x *RepositoryCall_PutState) GetName() string {
-	if x != nil {
-		return x.Name
-	}
-	return ""
-}
-
-func (x *RepositoryCall_PutState) GetSealed() []byte {
-	if x != nil {
-		return x.Sealed
-	}
-	return nil
-}
-
-type RepositoryCall_Delete struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	States        []string               `protobuf:"bytes,1,rep,name=states,proto3" json:"states,omitempty"`
-	Folders       []string               `protobuf:"bytes,2,rep,name=folders,proto3" json:"folders,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
-}
-
-func (x *RepositoryCall_Delete) Reset() {
-	*x = RepositoryCall_Delete{}
-	mi := &file_agent_proto_msgTypes[198]
-	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-	ms.StoreMessageInfo(mi)
-}
-
-func (x *RepositoryCall_Delete) String() string {
-	return protoimpl.X.MessageStringOf(x)
-}
-
-func (*RepositoryCall_Delete) ProtoMessage() {}
-
-func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[198]
-	if x != nil {
-		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-		if ms.LoadMessageInfo() == nil {
-			ms.StoreMessageInfo(mi)
-		}
-		return ms
-	}
-	return mi.MessageOf(x)
-}
-
-// Deprecated: Use RepositoryCall_Delete.ProtoReflect.Descriptor instead.
-func (*RepositoryCall_Delete) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{130, 5}
-}
-
-func (x *RepositoryCall_Delete) GetStates() []string {
-	if x != nil {
-		return x.States
-	}
-	return nil
-}
-
-func (x *RepositoryCall_Delete) GetFolders() []string {
-	if x != nil {
-		return x.Folders
-	}
-	return nil
-}
-
-// Check reads a snapshot or an image back. Without a key it only looks for the manifest.
-type RepositoryCall_Check struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Folder        string                 `protobuf:"bytes,1,opt,name=folder,proto3" json:"folder,omitempty"`
-	Key           []byte                 `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`
-	Base          string                 `protobuf:"bytes,3,opt,name=base,proto3" json:"base,omitempty"`        // a checked snapshot whose blocks need not be read again
-	Quick         bool                   `protobuf:"varint,4,opt,name=quick,proto3" json:"quick,omitempty"`     // blocks are listed and not read
-	Discard       bool                   `protobuf:"varint,5,opt,name=discard,proto3" json:"discard,omitempty"` // a damaged part is deleted, so that it is copied again
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
-}
-
-func (x *RepositoryCall_Check) Reset() {
-	*x = RepositoryCall_Check{}
-	mi := &file_agent_proto_msgTypes[199]
-	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-	ms.StoreMessageInfo(mi)
-}
-
-func (x *RepositoryCall_Check) String() string {
-	return protoimpl.X.MessageStringOf(x)
-}
-
-func (*RepositoryCall_Check) ProtoMessage() {}
-
-func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[199]
-	if x != nil {
-		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-		if ms.LoadMessageInfo() == nil {
-			ms.StoreMessageInfo(mi)
-		}
-		return ms
-	}
-	return mi.MessageOf(x)
-}
-
-// Deprecated: Use RepositoryCall_Check.ProtoReflect.Descriptor instead.
-func (*RepositoryCall_Check) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{130, 6}
-}
-
-func (x *RepositoryCall_Check) GetFolder() string {
-	if x != nil {
-		return x.Folder
-	}
-	return ""
-}
-
-func (x *RepositoryCall_Check) GetKey() []byte {
-	if x != nil {
-		return x.Key
-	}
-	return nil
-}
-
-func (x *RepositoryCall_Check) GetBase() string {
-	if x != nil {
-		return x.Base
-	}
-	return ""
-}
-
-func (x *RepositoryCall_Check) GetQuick() bool {
-	if x != nil {
-		return x.Quick
-	}
-	return false
-}
-
-func (x *RepositoryCall_Check) GetDiscard() bool {
-	if x != nil {
-		return x.Discard
-	}
-	return false
-}
-
-// StoreImage stores the file of an imported image and reads it back. With reuse, a copy whose blocks all exist is kept.
-type RepositoryCall_StoreImage struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Digest        string                 `protobuf:"bytes,1,opt,name=digest,proto3" json:"digest,omitempty"`
-	Folder        string                 `protobuf:"bytes,2,opt,name=folder,proto3" json:"folder,omitempty"`
-	Key           []byte                 `protobuf:"bytes,3,opt,name=key,proto3" json:"key,omitempty"`
-	Reuse         bool                   `protobuf:"varint,4,opt,name=reuse,proto3" json:"reuse,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
-}
-
-func (x *RepositoryCall_StoreImage) Reset() {
-	*x = RepositoryCall_StoreImage{}
-	mi := &file_agent_proto_msgTypes[200]
-	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-	ms.StoreMessageInfo(mi)
-}
-
-func (x *RepositoryCall_StoreImage) String() string {
-	return protoimpl.X.MessageStringOf(x)
-}
-
-func (*RepositoryCall_StoreImage) ProtoMessage() {}
-
-func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[200]
-	if x != nil {
-		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-		if ms.LoadMessageInfo() == nil {
-			ms.StoreMessageInfo(mi)
-		}
-		return ms
-	}
-	return mi.MessageOf(x)
-}
-
-// Deprecated: Use RepositoryCall_StoreImage.ProtoReflect.Descriptor instead.
-func (*RepositoryCall_StoreImage) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{130, 7}
-}
-
-func (x *RepositoryCall_StoreImage) GetDigest() string {
-	if x != nil {
-		return x.Digest
-	}
-	return ""
-}
-
-func (x *RepositoryCall_StoreImage) GetFolder() string {
-	if x != nil {
-		return x.Folder
-	}
-	return ""
-}
-
-func (x *RepositoryCall_StoreImage) GetKey() []byte {
-	if x != nil {
-		return x.Key
-	}
-	return nil
-}
-
-func (x *RepositoryCall_StoreImage) GetReuse() bool {
-	if x != nil {
-		return x.Reuse
-	}
-	return false
-}
-
-// Mirror copies folders and all states to a second repository, and deletes its other folders except keep.
-type RepositoryCall_Mirror struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Place         string                 `protobuf:"bytes,1,opt,name=place,proto3" json:"place,omitempty"`
-	Id            string                 `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"`
-	Folders       []string               `protobuf:"bytes,3,rep,name=folders,proto3" json:"folders,omitempty"`
-	Keep          []string               `protobuf:"bytes,4,rep,name=keep,proto3" json:"keep,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
-}
-
-func (x *RepositoryCall_Mirror) Reset() {
-	*x = RepositoryCall_Mirror{}
-	mi := &file_agent_proto_msgTypes[201]
-	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-	ms.StoreMessageInfo(mi)
-}
-
-func (x *RepositoryCall_Mirror) String() string {
-	return protoimpl.X.MessageStringOf(x)
-}
-
-func (*RepositoryCall_Mirror) ProtoMessage() {}
-
-func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[201]
-	if x != nil {
-		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-		if ms.LoadMessageInfo() == nil {
-			ms.StoreMessageInfo(mi)
-		}
-		return ms
-	}
-	return mi.MessageOf(x)
-}
-
-// Deprecated: Use RepositoryCall_Mirror.ProtoReflect.Descriptor instead.
-func (*RepositoryCall_Mirror) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{130, 8}
-}
-
-func (x *RepositoryCall_Mirror) GetPlace() string {
-	if x != nil {
-		return x.Place
-	}
-	return ""
-}
-
-func (x *RepositoryCall_Mirror) GetId() string {
-	if x != nil {
-		return x.Id
-	}
-	return ""
-}
-
-func (x *RepositoryCall_Mirror) GetFolders() []string {
-	if x != nil {
-		return x.Folders
-	}
-	return nil
-}
-
-func (x *RepositoryCall_Mirror) GetKeep() []string {
-	if x != nil {
-		return x.Keep
-	}
-	return nil
-}
-
 type MeterReport_Reading struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	VpcId         string                 `protobuf:"bytes,1,opt,name=vpc_id,json=vpcId,proto3" json:"vpc_id,omitempty"`
@@ -17397,7 +15998,7 @@ type MeterReport_Reading struct {
 
 func (x *MeterReport_Reading) Reset() {
 	*x = MeterReport_Reading{}
-	mi := &file_agent_proto_msgTypes[204]
+	mi := &file_agent_proto_msgTypes[187]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17409,7 +16010,7 @@ func (x *MeterReport_Reading) String() string {
 func (*MeterReport_Reading) ProtoMessage() {}
 
 func (x *MeterReport_Reading) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[204]
+	mi := &file_agent_proto_msgTypes[187]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17422,7 +16023,7 @@ func (x *MeterReport_Reading) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MeterReport_Reading.ProtoReflect.Descriptor instead.
 func (*MeterReport_Reading) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{163, 0}
+	return file_agent_proto_rawDescGZIP(), []int{156, 0}
 }
 
 func (x *MeterReport_Reading) GetVpcId() string {
@@ -17450,7 +16051,7 @@ var File_agent_proto protoreflect.FileDescriptor
 
 const file_agent_proto_rawDesc = "" +
 	"\n" +
-	"\vagent.proto\x12\rmica.agent.v1\x1a\x12guest_health.proto\x1a\x14guest_identity.proto\"g\n" +
+	"\vagent.proto\x12\rmica.agent.v1\x1a\tdns.proto\x1a\x12guest_health.proto\x1a\x14guest_identity.proto\x1a\x10repository.proto\"g\n" +
 	"\fMeasurements\x12\x17\n" +
 	"\ahost_id\x18\x01 \x01(\tR\x06hostId\x12>\n" +
 	"\fmeasurements\x18\x02 \x03(\v2\x1a.mica.agent.v1.MeasurementR\fmeasurements\"\x90\x02\n" +
@@ -18320,39 +16921,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x05cidrs\x18\x03 \x03(\tR\x05cidrs\x12\x14\n" +
 	"\x05names\x18n \x01(\bR\x05names\x12\x1e\n" +
 	"\n" +
-	"ipv6_cidrs\x18\xe8\a \x03(\tR\tipv6Cidrs\"J\n" +
-	"\n" +
-	"HostedZone\x12\x0e\n" +
-	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
-	"\x04name\x18\x02 \x01(\tR\x04name\x12\x18\n" +
-	"\aprivate\x18\x03 \x01(\bR\aprivate\"\x95\x04\n" +
-	"\tRecordSet\x12\x12\n" +
-	"\x04zone\x18\x01 \x01(\tR\x04zone\x12\x12\n" +
-	"\x04name\x18\x02 \x01(\tR\x04name\x12\x12\n" +
-	"\x04type\x18\x03 \x01(\rR\x04type\x12\x10\n" +
-	"\x03ttl\x18\x04 \x01(\rR\x03ttl\x12\x12\n" +
-	"\x04data\x18\x05 \x03(\fR\x04data\x127\n" +
-	"\x06policy\x18\x06 \x01(\x0e2\x1f.mica.agent.v1.RecordSet.PolicyR\x06policy\x12%\n" +
-	"\x0eset_identifier\x18\a \x01(\tR\rsetIdentifier\x12\x16\n" +
-	"\x06weight\x18\b \x01(\rR\x06weight\x12\x1c\n" +
-	"\tunhealthy\x18\t \x01(\bR\tunhealthy\x12\x14\n" +
-	"\x05alias\x18\n" +
-	" \x01(\tR\x05alias\x12%\n" +
-	"\x0eevaluate_alias\x18\v \x01(\bR\revaluateAlias\x12\x17\n" +
-	"\x06region\x18\xea\b \x01(\tR\x06region\x12\x13\n" +
-	"\x04bias\x18\xeb\b \x01(\x05R\x04bias\x12$\n" +
-	"\routside_alias\x18\xec\b \x01(\tR\foutsideAlias\"\x7f\n" +
-	"\x06Policy\x12\n" +
-	"\n" +
-	"\x06SIMPLE\x10\x00\x12\f\n" +
-	"\bWEIGHTED\x10\x01\x12\v\n" +
-	"\aPRIMARY\x10\x02\x12\r\n" +
-	"\tSECONDARY\x10\x03\x12\x0e\n" +
-	"\n" +
-	"MULTIVALUE\x10\x04\x12\v\n" +
-	"\aNEAREST\x10\x05\x12\f\n" +
-	"\bLOCATION\x10\x06\x12\x14\n" +
-	"\x10DEFAULT_LOCATION\x10\a\"R\n" +
+	"ipv6_cidrs\x18\xe8\a \x03(\tR\tipv6Cidrs\"R\n" +
 	"\n" +
 	"PrefixList\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x14\n" +
@@ -18842,93 +17411,7 @@ const file_agent_proto_rawDesc = "" +
 	"memory_mib\x18\x04 \x01(\x03R\tmemoryMib\"1\n" +
 	"\rReadVariables\x12 \n" +
 	"\vinstance_id\x18\xae\x03 \x01(\tR\n" +
-	"instanceId\"\xa5\x01\n" +
-	"\rUseRepository\x12\x14\n" +
-	"\x05place\x18\x01 \x01(\tR\x05place\x12\x0e\n" +
-	"\x02id\x18\x02 \x01(\tR\x02id\x12\x14\n" +
-	"\x05owner\x18\x03 \x01(\tR\x05owner\x12\x18\n" +
-	"\awaiting\x18\x06 \x01(\bR\awaiting\x12!\n" +
-	"\fformer_owner\x18\x04 \x01(\tR\vformerOwner\x12\x1b\n" +
-	"\tread_only\x18\x05 \x01(\bR\breadOnly\"\xce\x01\n" +
-	"\x0eRepositoryUsed\x12\x16\n" +
-	"\x06copied\x18\x01 \x03(\tR\x06copied\x12;\n" +
-	"\x04left\x18\x02 \x03(\v2'.mica.agent.v1.RepositoryUsed.LeftEntryR\x04left\x12.\n" +
-	"\x04disk\x18\xfc\x11 \x01(\v2\x19.mica.agent.v1.FolderDiskR\x04disk\x1a7\n" +
-	"\tLeftEntry\x12\x10\n" +
-	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"i\n" +
-	"\n" +
-	"FolderDisk\x12\x14\n" +
-	"\x05local\x18\x01 \x01(\bR\x05local\x12\x1e\n" +
-	"\vin_data_dir\x18\x02 \x01(\bR\tinDataDir\x12%\n" +
-	"\x0eserver_address\x18\x03 \x01(\tR\rserverAddress\"\x95\f\n" +
-	"\x0eRepositoryCall\x12\x14\n" +
-	"\x05place\x18\x01 \x01(\tR\x05place\x12\x0e\n" +
-	"\x02id\x18\x02 \x01(\tR\x02id\x12\x14\n" +
-	"\x05owner\x18\x03 \x01(\tR\x05owner\x12 \n" +
-	"\vpeer_copies\x18\xec\x0e \x01(\bR\n" +
-	"peerCopies\x12A\n" +
-	"\ainspect\x18\x04 \x01(\v2%.mica.agent.v1.RepositoryCall.InspectH\x00R\ainspect\x12;\n" +
-	"\x05claim\x18\x05 \x01(\v2#.mica.agent.v1.RepositoryCall.ClaimH\x00R\x05claim\x12E\n" +
-	"\tput_state\x18\x06 \x01(\v2&.mica.agent.v1.RepositoryCall.PutStateH\x00R\bputState\x12\x1d\n" +
-	"\tget_state\x18\a \x01(\tH\x00R\bgetState\x12>\n" +
-	"\x06delete\x18\b \x01(\v2$.mica.agent.v1.RepositoryCall.DeleteH\x00R\x06delete\x12;\n" +
-	"\x05check\x18\t \x01(\v2#.mica.agent.v1.RepositoryCall.CheckH\x00R\x05check\x12K\n" +
-	"\vstore_image\x18\n" +
-	" \x01(\v2(.mica.agent.v1.RepositoryCall.StoreImageH\x00R\n" +
-	"storeImage\x12>\n" +
-	"\x06mirror\x18\v \x01(\v2$.mica.agent.v1.RepositoryCall.MirrorH\x00R\x06mirror\x12?\n" +
-	"\bput_blob\x18\f \x01(\v2\".mica.agent.v1.RepositoryCall.BlobH\x00R\aputBlob\x12?\n" +
-	"\bget_blob\x18\r \x01(\v2\".mica.agent.v1.RepositoryCall.BlobH\x00R\agetBlob\x12D\n" +
-	"\n" +
-	"list_blobs\x18\x0e \x01(\v2#.mica.agent.v1.RepositoryCall.BlobsH\x00R\tlistBlobs\x12H\n" +
-	"\fdelete_blobs\x18\x0f \x01(\v2#.mica.agent.v1.RepositoryCall.BlobsH\x00R\vdeleteBlobs\x1aJ\n" +
-	"\x04Blob\x12\x16\n" +
-	"\x06folder\x18\x01 \x01(\tR\x06folder\x12\x12\n" +
-	"\x04name\x18\x02 \x01(\tR\x04name\x12\x16\n" +
-	"\x06sealed\x18\x03 \x01(\fR\x06sealed\x1a5\n" +
-	"\x05Blobs\x12\x16\n" +
-	"\x06folder\x18\x01 \x01(\tR\x06folder\x12\x14\n" +
-	"\x05names\x18\x02 \x03(\tR\x05names\x1a?\n" +
-	"\aInspect\x12\x16\n" +
-	"\x06create\x18\x01 \x01(\bR\x06create\x12\x1c\n" +
-	"\tsnapshots\x18\x02 \x01(\bR\tsnapshots\x1a#\n" +
-	"\x05Claim\x12\x1a\n" +
-	"\bprevious\x18\x01 \x01(\tR\bprevious\x1a6\n" +
-	"\bPutState\x12\x12\n" +
-	"\x04name\x18\x01 \x01(\tR\x04name\x12\x16\n" +
-	"\x06sealed\x18\x02 \x01(\fR\x06sealed\x1a:\n" +
-	"\x06Delete\x12\x16\n" +
-	"\x06states\x18\x01 \x03(\tR\x06states\x12\x18\n" +
-	"\afolders\x18\x02 \x03(\tR\afolders\x1au\n" +
-	"\x05Check\x12\x16\n" +
-	"\x06folder\x18\x01 \x01(\tR\x06folder\x12\x10\n" +
-	"\x03key\x18\x02 \x01(\fR\x03key\x12\x12\n" +
-	"\x04base\x18\x03 \x01(\tR\x04base\x12\x14\n" +
-	"\x05quick\x18\x04 \x01(\bR\x05quick\x12\x18\n" +
-	"\adiscard\x18\x05 \x01(\bR\adiscard\x1ad\n" +
-	"\n" +
-	"StoreImage\x12\x16\n" +
-	"\x06digest\x18\x01 \x01(\tR\x06digest\x12\x16\n" +
-	"\x06folder\x18\x02 \x01(\tR\x06folder\x12\x10\n" +
-	"\x03key\x18\x03 \x01(\fR\x03key\x12\x14\n" +
-	"\x05reuse\x18\x04 \x01(\bR\x05reuse\x1a\\\n" +
-	"\x06Mirror\x12\x14\n" +
-	"\x05place\x18\x01 \x01(\tR\x05place\x12\x0e\n" +
-	"\x02id\x18\x02 \x01(\tR\x02id\x12\x18\n" +
-	"\afolders\x18\x03 \x03(\tR\afolders\x12\x12\n" +
-	"\x04keep\x18\x04 \x03(\tR\x04keepB\v\n" +
-	"\toperation\"\xe9\x01\n" +
-	"\x10RepositoryResult\x12\x0e\n" +
-	"\x02id\x18\x01 \x01(\tR\x02id\x12\x14\n" +
-	"\x05owner\x18\x02 \x01(\tR\x05owner\x12\x16\n" +
-	"\x06states\x18\x03 \x03(\tR\x06states\x12#\n" +
-	"\rhas_snapshots\x18\x04 \x01(\bR\fhasSnapshots\x12\x16\n" +
-	"\x06sealed\x18\x05 \x01(\fR\x06sealed\x12\x16\n" +
-	"\x06damage\x18\x06 \x01(\tR\x06damage\x12\x12\n" +
-	"\x04read\x18\a \x01(\x03R\x04read\x12\x18\n" +
-	"\askipped\x18\b \x01(\bR\askipped\x12\x14\n" +
-	"\x05names\x18\t \x03(\tR\x05names\"$\n" +
+	"instanceId\"$\n" +
 	"\bSetAside\x12\x18\n" +
 	"\avolumes\x18\x01 \x03(\tR\avolumes\"'\n" +
 	"\x0eMoveRepository\x12\x15\n" +
@@ -19132,486 +17615,458 @@ func file_agent_proto_rawDescGZIP() []byte {
 	return file_agent_proto_rawDescData
 }
 
-var file_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 10)
-var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 206)
+var file_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 9)
+var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 189)
 var file_agent_proto_goTypes = []any{
-	(Boot_Want)(0),                    // 0: mica.agent.v1.Boot.Want
-	(Hardware_Nested)(0),              // 1: mica.agent.v1.Hardware.Nested
-	(Interface_Detach)(0),             // 2: mica.agent.v1.Interface.Detach
-	(ChangePool_Kind)(0),              // 3: mica.agent.v1.ChangePool.Kind
-	(RecordSet_Policy)(0),             // 4: mica.agent.v1.RecordSet.Policy
-	(NATStatus_State)(0),              // 5: mica.agent.v1.NATStatus.State
-	(AttachmentStatus_State)(0),       // 6: mica.agent.v1.AttachmentStatus.State
-	(VolumeStatus_State)(0),           // 7: mica.agent.v1.VolumeStatus.State
-	(SnapshotStatus_State)(0),         // 8: mica.agent.v1.SnapshotStatus.State
-	(ReadFiles_Want)(0),               // 9: mica.agent.v1.ReadFiles.Want
-	(*Measurements)(nil),              // 10: mica.agent.v1.Measurements
-	(*Measurement)(nil),               // 11: mica.agent.v1.Measurement
-	(*MeasureReply)(nil),              // 12: mica.agent.v1.MeasureReply
-	(*LogBatch)(nil),                  // 13: mica.agent.v1.LogBatch
-	(*ObjectData)(nil),                // 14: mica.agent.v1.ObjectData
-	(*Stored)(nil),                    // 15: mica.agent.v1.Stored
-	(*FromAgent)(nil),                 // 16: mica.agent.v1.FromAgent
-	(*ToAgent)(nil),                   // 17: mica.agent.v1.ToAgent
-	(*Redirect)(nil),                  // 18: mica.agent.v1.Redirect
-	(*Servers)(nil),                   // 19: mica.agent.v1.Servers
-	(*Server)(nil),                    // 20: mica.agent.v1.Server
-	(*Hello)(nil),                     // 21: mica.agent.v1.Hello
-	(*NUMANode)(nil),                  // 22: mica.agent.v1.NUMANode
-	(*Welcome)(nil),                   // 23: mica.agent.v1.Welcome
-	(*Inventory)(nil),                 // 24: mica.agent.v1.Inventory
-	(*LastBoot)(nil),                  // 25: mica.agent.v1.LastBoot
-	(*History)(nil),                   // 26: mica.agent.v1.History
-	(*Heartbeat)(nil),                 // 27: mica.agent.v1.Heartbeat
-	(*Lease)(nil),                     // 28: mica.agent.v1.Lease
-	(*Update)(nil),                    // 29: mica.agent.v1.Update
-	(*Item)(nil),                      // 30: mica.agent.v1.Item
-	(*Boot)(nil),                      // 31: mica.agent.v1.Boot
-	(*Hardware)(nil),                  // 32: mica.agent.v1.Hardware
-	(*Pinning)(nil),                   // 33: mica.agent.v1.Pinning
-	(*Peripherals)(nil),               // 34: mica.agent.v1.Peripherals
-	(*CPUModel)(nil),                  // 35: mica.agent.v1.CPUModel
-	(*Processor)(nil),                 // 36: mica.agent.v1.Processor
-	(*Template)(nil),                  // 37: mica.agent.v1.Template
-	(*TemplateStatus)(nil),            // 38: mica.agent.v1.TemplateStatus
-	(*Disk)(nil),                      // 39: mica.agent.v1.Disk
-	(*From)(nil),                      // 40: mica.agent.v1.From
-	(*To)(nil),                        // 41: mica.agent.v1.To
-	(*Interface)(nil),                 // 42: mica.agent.v1.Interface
-	(*LAN)(nil),                       // 43: mica.agent.v1.LAN
-	(*LANStatus)(nil),                 // 44: mica.agent.v1.LANStatus
-	(*PrivateAddress)(nil),            // 45: mica.agent.v1.PrivateAddress
-	(*NATGateway)(nil),                // 46: mica.agent.v1.NATGateway
-	(*ClientVPN)(nil),                 // 47: mica.agent.v1.ClientVPN
-	(*VPNConnections)(nil),            // 48: mica.agent.v1.VPNConnections
-	(*VPNConnectionList)(nil),         // 49: mica.agent.v1.VPNConnectionList
-	(*VPNConnection)(nil),             // 50: mica.agent.v1.VPNConnection
-	(*Balancer)(nil),                  // 51: mica.agent.v1.Balancer
-	(*ServiceLink)(nil),               // 52: mica.agent.v1.ServiceLink
-	(*Forwarder)(nil),                 // 53: mica.agent.v1.Forwarder
-	(*NodeStatus)(nil),                // 54: mica.agent.v1.NodeStatus
-	(*Metadata)(nil),                  // 55: mica.agent.v1.Metadata
-	(*InstanceProfile)(nil),           // 56: mica.agent.v1.InstanceProfile
-	(*InterfaceMeta)(nil),             // 57: mica.agent.v1.InterfaceMeta
-	(*AddressMeta)(nil),               // 58: mica.agent.v1.AddressMeta
-	(*Volume)(nil),                    // 59: mica.agent.v1.Volume
-	(*Guard)(nil),                     // 60: mica.agent.v1.Guard
-	(*FileServer)(nil),                // 61: mica.agent.v1.FileServer
-	(*FileServerStatus)(nil),          // 62: mica.agent.v1.FileServerStatus
-	(*PoolMove)(nil),                  // 63: mica.agent.v1.PoolMove
-	(*PoolMoveStatus)(nil),            // 64: mica.agent.v1.PoolMoveStatus
-	(*Pool)(nil),                      // 65: mica.agent.v1.Pool
-	(*Drive)(nil),                     // 66: mica.agent.v1.Drive
-	(*ChangePool)(nil),                // 67: mica.agent.v1.ChangePool
-	(*PoolChanged)(nil),               // 68: mica.agent.v1.PoolChanged
-	(*KeyRequest)(nil),                // 69: mica.agent.v1.KeyRequest
-	(*DataKey)(nil),                   // 70: mica.agent.v1.DataKey
-	(*VolumeFrom)(nil),                // 71: mica.agent.v1.VolumeFrom
-	(*PeerRepository)(nil),            // 72: mica.agent.v1.PeerRepository
-	(*CopySnapshots)(nil),             // 73: mica.agent.v1.CopySnapshots
-	(*HoldSnapshots)(nil),             // 74: mica.agent.v1.HoldSnapshots
-	(*HeldSnapshots)(nil),             // 75: mica.agent.v1.HeldSnapshots
-	(*RemoveSnapshots)(nil),           // 76: mica.agent.v1.RemoveSnapshots
-	(*Snapshot)(nil),                  // 77: mica.agent.v1.Snapshot
-	(*HeldDisk)(nil),                  // 78: mica.agent.v1.HeldDisk
-	(*IncomingReplica)(nil),           // 79: mica.agent.v1.IncomingReplica
-	(*Import)(nil),                    // 80: mica.agent.v1.Import
-	(*Appliance)(nil),                 // 81: mica.agent.v1.Appliance
-	(*Export)(nil),                    // 82: mica.agent.v1.Export
-	(*Upload)(nil),                    // 83: mica.agent.v1.Upload
-	(*Line)(nil),                      // 84: mica.agent.v1.Line
-	(*VPC)(nil),                       // 85: mica.agent.v1.VPC
-	(*ACL)(nil),                       // 86: mica.agent.v1.ACL
-	(*ACLEntry)(nil),                  // 87: mica.agent.v1.ACLEntry
-	(*Peering)(nil),                   // 88: mica.agent.v1.Peering
-	(*HostedZone)(nil),                // 89: mica.agent.v1.HostedZone
-	(*RecordSet)(nil),                 // 90: mica.agent.v1.RecordSet
-	(*PrefixList)(nil),                // 91: mica.agent.v1.PrefixList
-	(*Name)(nil),                      // 92: mica.agent.v1.Name
-	(*FlowLog)(nil),                   // 93: mica.agent.v1.FlowLog
-	(*Mirror)(nil),                    // 94: mica.agent.v1.Mirror
-	(*Encryption)(nil),                // 95: mica.agent.v1.Encryption
-	(*TunnelKey)(nil),                 // 96: mica.agent.v1.TunnelKey
-	(*EncryptionStatus)(nil),          // 97: mica.agent.v1.EncryptionStatus
-	(*DHCPOptions)(nil),               // 98: mica.agent.v1.DHCPOptions
-	(*Subnet)(nil),                    // 99: mica.agent.v1.Subnet
-	(*Route)(nil),                     // 100: mica.agent.v1.Route
-	(*Members)(nil),                   // 101: mica.agent.v1.Members
-	(*Remote)(nil),                    // 102: mica.agent.v1.Remote
-	(*Group)(nil),                     // 103: mica.agent.v1.Group
-	(*Neighbour)(nil),                 // 104: mica.agent.v1.Neighbour
-	(*Rule)(nil),                      // 105: mica.agent.v1.Rule
-	(*Report)(nil),                    // 106: mica.agent.v1.Report
-	(*KeptGuests)(nil),                // 107: mica.agent.v1.KeptGuests
-	(*KeptGuest)(nil),                 // 108: mica.agent.v1.KeptGuest
-	(*HostStatus)(nil),                // 109: mica.agent.v1.HostStatus
-	(*PoolRepository)(nil),            // 110: mica.agent.v1.PoolRepository
-	(*EdgeStatus)(nil),                // 111: mica.agent.v1.EdgeStatus
-	(*BGPSession)(nil),                // 112: mica.agent.v1.BGPSession
-	(*HostDevice)(nil),                // 113: mica.agent.v1.HostDevice
-	(*BootDevice)(nil),                // 114: mica.agent.v1.BootDevice
-	(*NATStatus)(nil),                 // 115: mica.agent.v1.NATStatus
-	(*BootStatus)(nil),                // 116: mica.agent.v1.BootStatus
-	(*AttachmentStatus)(nil),          // 117: mica.agent.v1.AttachmentStatus
-	(*Step)(nil),                      // 118: mica.agent.v1.Step
-	(*VolumeLabel)(nil),               // 119: mica.agent.v1.VolumeLabel
-	(*VolumeStatus)(nil),              // 120: mica.agent.v1.VolumeStatus
-	(*SnapshotStatus)(nil),            // 121: mica.agent.v1.SnapshotStatus
-	(*Command)(nil),                   // 122: mica.agent.v1.Command
-	(*ReadFiles)(nil),                 // 123: mica.agent.v1.ReadFiles
-	(*GuestListing)(nil),              // 124: mica.agent.v1.GuestListing
-	(*GuestFile)(nil),                 // 125: mica.agent.v1.GuestFile
-	(*GuestFilesystem)(nil),           // 126: mica.agent.v1.GuestFilesystem
-	(*ReadTPM)(nil),                   // 127: mica.agent.v1.ReadTPM
-	(*GuestExec)(nil),                 // 128: mica.agent.v1.GuestExec
-	(*OpenGuestStream)(nil),           // 129: mica.agent.v1.OpenGuestStream
-	(*Screenshot)(nil),                // 130: mica.agent.v1.Screenshot
-	(*Diagnose)(nil),                  // 131: mica.agent.v1.Diagnose
-	(*Survey)(nil),                    // 132: mica.agent.v1.Survey
-	(*HostSurvey)(nil),                // 133: mica.agent.v1.HostSurvey
-	(*ReadLoad)(nil),                  // 134: mica.agent.v1.ReadLoad
-	(*HostLoad)(nil),                  // 135: mica.agent.v1.HostLoad
-	(*ReadVariables)(nil),             // 136: mica.agent.v1.ReadVariables
-	(*UseRepository)(nil),             // 137: mica.agent.v1.UseRepository
-	(*RepositoryUsed)(nil),            // 138: mica.agent.v1.RepositoryUsed
-	(*FolderDisk)(nil),                // 139: mica.agent.v1.FolderDisk
-	(*RepositoryCall)(nil),            // 140: mica.agent.v1.RepositoryCall
-	(*RepositoryResult)(nil),          // 141: mica.agent.v1.RepositoryResult
-	(*SetAside)(nil),                  // 142: mica.agent.v1.SetAside
-	(*MoveRepository)(nil),            // 143: mica.agent.v1.MoveRepository
-	(*KeepState)(nil),                 // 144: mica.agent.v1.KeepState
-	(*VerifySnapshot)(nil),            // 145: mica.agent.v1.VerifySnapshot
-	(*ListBlocks)(nil),                // 146: mica.agent.v1.ListBlocks
-	(*BlockList)(nil),                 // 147: mica.agent.v1.BlockList
-	(*GetBlock)(nil),                  // 148: mica.agent.v1.GetBlock
-	(*PutBlock)(nil),                  // 149: mica.agent.v1.PutBlock
-	(*EndKept)(nil),                   // 150: mica.agent.v1.EndKept
-	(*ConsoleOutput)(nil),             // 151: mica.agent.v1.ConsoleOutput
-	(*OpenConsole)(nil),               // 152: mica.agent.v1.OpenConsole
-	(*OpenScreen)(nil),                // 153: mica.agent.v1.OpenScreen
-	(*OpenTunnel)(nil),                // 154: mica.agent.v1.OpenTunnel
-	(*ExplainBoot)(nil),               // 155: mica.agent.v1.ExplainBoot
-	(*Probe)(nil),                     // 156: mica.agent.v1.Probe
-	(*ProbeResult)(nil),               // 157: mica.agent.v1.ProbeResult
-	(*Counter)(nil),                   // 158: mica.agent.v1.Counter
-	(*Watch)(nil),                     // 159: mica.agent.v1.Watch
-	(*EndWatch)(nil),                  // 160: mica.agent.v1.EndWatch
-	(*WatchResult)(nil),               // 161: mica.agent.v1.WatchResult
-	(*Sighting)(nil),                  // 162: mica.agent.v1.Sighting
-	(*Reply)(nil),                     // 163: mica.agent.v1.Reply
-	(*Chunk)(nil),                     // 164: mica.agent.v1.Chunk
-	(*Visitor)(nil),                   // 165: mica.agent.v1.Visitor
-	(*TrustRequest)(nil),              // 166: mica.agent.v1.TrustRequest
-	(*TrustReply)(nil),                // 167: mica.agent.v1.TrustReply
-	(*CredentialsRequest)(nil),        // 168: mica.agent.v1.CredentialsRequest
-	(*RoleCredentials)(nil),           // 169: mica.agent.v1.RoleCredentials
-	(*ConnectKeysRequest)(nil),        // 170: mica.agent.v1.ConnectKeysRequest
-	(*ConnectKeysReply)(nil),          // 171: mica.agent.v1.ConnectKeysReply
-	(*CephRequest)(nil),               // 172: mica.agent.v1.CephRequest
-	(*MeterReport)(nil),               // 173: mica.agent.v1.MeterReport
-	nil,                               // 174: mica.agent.v1.Measurement.ValuesEntry
-	(*NUMANode_HugePages)(nil),        // 175: mica.agent.v1.NUMANode.HugePages
-	nil,                               // 176: mica.agent.v1.Balancer.AttributesEntry
-	nil,                               // 177: mica.agent.v1.Balancer.PeersEntry
-	nil,                               // 178: mica.agent.v1.Balancer.LogTokensEntry
-	(*Balancer_Listener)(nil),         // 179: mica.agent.v1.Balancer.Listener
-	(*Balancer_Route)(nil),            // 180: mica.agent.v1.Balancer.Route
-	(*Balancer_Rewrite)(nil),          // 181: mica.agent.v1.Balancer.Rewrite
-	(*Balancer_Condition)(nil),        // 182: mica.agent.v1.Balancer.Condition
-	(*Balancer_Share)(nil),            // 183: mica.agent.v1.Balancer.Share
-	(*Balancer_TargetGroup)(nil),      // 184: mica.agent.v1.Balancer.TargetGroup
-	(*Balancer_Check)(nil),            // 185: mica.agent.v1.Balancer.Check
-	(*Balancer_Target)(nil),           // 186: mica.agent.v1.Balancer.Target
-	nil,                               // 187: mica.agent.v1.Balancer.Listener.AttributesEntry
-	nil,                               // 188: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	nil,                               // 189: mica.agent.v1.NodeStatus.TargetsEntry
-	(*NodeStatus_Health)(nil),         // 190: mica.agent.v1.NodeStatus.Health
-	nil,                               // 191: mica.agent.v1.Metadata.TagsEntry
-	nil,                               // 192: mica.agent.v1.Metadata.NoticesEntry
-	(*HoldSnapshots_Check)(nil),       // 193: mica.agent.v1.HoldSnapshots.Check
-	nil,                               // 194: mica.agent.v1.HeldSnapshots.DamageEntry
-	(*Mirror_Session)(nil),            // 195: mica.agent.v1.Mirror.Session
-	(*Mirror_Rule)(nil),               // 196: mica.agent.v1.Mirror.Rule
-	(*Mirror_Ports)(nil),              // 197: mica.agent.v1.Mirror.Ports
-	(*Encryption_Peer)(nil),           // 198: mica.agent.v1.Encryption.Peer
-	(*ReadFiles_Snapshot)(nil),        // 199: mica.agent.v1.ReadFiles.Snapshot
-	(*HostLoad_Sample)(nil),           // 200: mica.agent.v1.HostLoad.Sample
-	(*HostLoad_Guest)(nil),            // 201: mica.agent.v1.HostLoad.Guest
-	nil,                               // 202: mica.agent.v1.RepositoryUsed.LeftEntry
-	(*RepositoryCall_Blob)(nil),       // 203: mica.agent.v1.RepositoryCall.Blob
-	(*RepositoryCall_Blobs)(nil),      // 204: mica.agent.v1.RepositoryCall.Blobs
-	(*RepositoryCall_Inspect)(nil),    // 205: mica.agent.v1.RepositoryCall.Inspect
-	(*RepositoryCall_Claim)(nil),      // 206: mica.agent.v1.RepositoryCall.Claim
-	(*RepositoryCall_PutState)(nil),   // 207: mica.agent.v1.RepositoryCall.PutState
-	(*RepositoryCall_Delete)(nil),     // 208: mica.agent.v1.RepositoryCall.Delete
-	(*RepositoryCall_Check)(nil),      // 209: mica.agent.v1.RepositoryCall.Check
-	(*RepositoryCall_StoreImage)(nil), // 210: mica.agent.v1.RepositoryCall.StoreImage
-	(*RepositoryCall_Mirror)(nil),     // 211: mica.agent.v1.RepositoryCall.Mirror
-	nil,                               // 212: mica.agent.v1.ConnectKeysReply.KeysEntry
-	nil,                               // 213: mica.agent.v1.ConnectKeysReply.StaplesEntry
-	(*MeterReport_Reading)(nil),       // 214: mica.agent.v1.MeterReport.Reading
-	nil,                               // 215: mica.agent.v1.MeterReport.Reading.BytesEntry
-	(*ProbeSettings)(nil),             // 216: mica.agent.v1.ProbeSettings
-	(*CPUCredits)(nil),                // 217: mica.agent.v1.CPUCredits
-	(*Identity)(nil),                  // 218: mica.agent.v1.Identity
-	(*StatusCheck)(nil),               // 219: mica.agent.v1.StatusCheck
+	(Boot_Want)(0),               // 0: mica.agent.v1.Boot.Want
+	(Hardware_Nested)(0),         // 1: mica.agent.v1.Hardware.Nested
+	(Interface_Detach)(0),        // 2: mica.agent.v1.Interface.Detach
+	(ChangePool_Kind)(0),         // 3: mica.agent.v1.ChangePool.Kind
+	(NATStatus_State)(0),         // 4: mica.agent.v1.NATStatus.State
+	(AttachmentStatus_State)(0),  // 5: mica.agent.v1.AttachmentStatus.State
+	(VolumeStatus_State)(0),      // 6: mica.agent.v1.VolumeStatus.State
+	(SnapshotStatus_State)(0),    // 7: mica.agent.v1.SnapshotStatus.State
+	(ReadFiles_Want)(0),          // 8: mica.agent.v1.ReadFiles.Want
+	(*Measurements)(nil),         // 9: mica.agent.v1.Measurements
+	(*Measurement)(nil),          // 10: mica.agent.v1.Measurement
+	(*MeasureReply)(nil),         // 11: mica.agent.v1.MeasureReply
+	(*LogBatch)(nil),             // 12: mica.agent.v1.LogBatch
+	(*ObjectData)(nil),           // 13: mica.agent.v1.ObjectData
+	(*Stored)(nil),               // 14: mica.agent.v1.Stored
+	(*FromAgent)(nil),            // 15: mica.agent.v1.FromAgent
+	(*ToAgent)(nil),              // 16: mica.agent.v1.ToAgent
+	(*Redirect)(nil),             // 17: mica.agent.v1.Redirect
+	(*Servers)(nil),              // 18: mica.agent.v1.Servers
+	(*Server)(nil),               // 19: mica.agent.v1.Server
+	(*Hello)(nil),                // 20: mica.agent.v1.Hello
+	(*NUMANode)(nil),             // 21: mica.agent.v1.NUMANode
+	(*Welcome)(nil),              // 22: mica.agent.v1.Welcome
+	(*Inventory)(nil),            // 23: mica.agent.v1.Inventory
+	(*LastBoot)(nil),             // 24: mica.agent.v1.LastBoot
+	(*History)(nil),              // 25: mica.agent.v1.History
+	(*Heartbeat)(nil),            // 26: mica.agent.v1.Heartbeat
+	(*Lease)(nil),                // 27: mica.agent.v1.Lease
+	(*Update)(nil),               // 28: mica.agent.v1.Update
+	(*Item)(nil),                 // 29: mica.agent.v1.Item
+	(*Boot)(nil),                 // 30: mica.agent.v1.Boot
+	(*Hardware)(nil),             // 31: mica.agent.v1.Hardware
+	(*Pinning)(nil),              // 32: mica.agent.v1.Pinning
+	(*Peripherals)(nil),          // 33: mica.agent.v1.Peripherals
+	(*CPUModel)(nil),             // 34: mica.agent.v1.CPUModel
+	(*Processor)(nil),            // 35: mica.agent.v1.Processor
+	(*Template)(nil),             // 36: mica.agent.v1.Template
+	(*TemplateStatus)(nil),       // 37: mica.agent.v1.TemplateStatus
+	(*Disk)(nil),                 // 38: mica.agent.v1.Disk
+	(*From)(nil),                 // 39: mica.agent.v1.From
+	(*To)(nil),                   // 40: mica.agent.v1.To
+	(*Interface)(nil),            // 41: mica.agent.v1.Interface
+	(*LAN)(nil),                  // 42: mica.agent.v1.LAN
+	(*LANStatus)(nil),            // 43: mica.agent.v1.LANStatus
+	(*PrivateAddress)(nil),       // 44: mica.agent.v1.PrivateAddress
+	(*NATGateway)(nil),           // 45: mica.agent.v1.NATGateway
+	(*ClientVPN)(nil),            // 46: mica.agent.v1.ClientVPN
+	(*VPNConnections)(nil),       // 47: mica.agent.v1.VPNConnections
+	(*VPNConnectionList)(nil),    // 48: mica.agent.v1.VPNConnectionList
+	(*VPNConnection)(nil),        // 49: mica.agent.v1.VPNConnection
+	(*Balancer)(nil),             // 50: mica.agent.v1.Balancer
+	(*ServiceLink)(nil),          // 51: mica.agent.v1.ServiceLink
+	(*Forwarder)(nil),            // 52: mica.agent.v1.Forwarder
+	(*NodeStatus)(nil),           // 53: mica.agent.v1.NodeStatus
+	(*Metadata)(nil),             // 54: mica.agent.v1.Metadata
+	(*InstanceProfile)(nil),      // 55: mica.agent.v1.InstanceProfile
+	(*InterfaceMeta)(nil),        // 56: mica.agent.v1.InterfaceMeta
+	(*AddressMeta)(nil),          // 57: mica.agent.v1.AddressMeta
+	(*Volume)(nil),               // 58: mica.agent.v1.Volume
+	(*Guard)(nil),                // 59: mica.agent.v1.Guard
+	(*FileServer)(nil),           // 60: mica.agent.v1.FileServer
+	(*FileServerStatus)(nil),     // 61: mica.agent.v1.FileServerStatus
+	(*PoolMove)(nil),             // 62: mica.agent.v1.PoolMove
+	(*PoolMoveStatus)(nil),       // 63: mica.agent.v1.PoolMoveStatus
+	(*Pool)(nil),                 // 64: mica.agent.v1.Pool
+	(*Drive)(nil),                // 65: mica.agent.v1.Drive
+	(*ChangePool)(nil),           // 66: mica.agent.v1.ChangePool
+	(*PoolChanged)(nil),          // 67: mica.agent.v1.PoolChanged
+	(*KeyRequest)(nil),           // 68: mica.agent.v1.KeyRequest
+	(*DataKey)(nil),              // 69: mica.agent.v1.DataKey
+	(*VolumeFrom)(nil),           // 70: mica.agent.v1.VolumeFrom
+	(*PeerRepository)(nil),       // 71: mica.agent.v1.PeerRepository
+	(*CopySnapshots)(nil),        // 72: mica.agent.v1.CopySnapshots
+	(*HoldSnapshots)(nil),        // 73: mica.agent.v1.HoldSnapshots
+	(*HeldSnapshots)(nil),        // 74: mica.agent.v1.HeldSnapshots
+	(*RemoveSnapshots)(nil),      // 75: mica.agent.v1.RemoveSnapshots
+	(*Snapshot)(nil),             // 76: mica.agent.v1.Snapshot
+	(*HeldDisk)(nil),             // 77: mica.agent.v1.HeldDisk
+	(*IncomingReplica)(nil),      // 78: mica.agent.v1.IncomingReplica
+	(*Import)(nil),               // 79: mica.agent.v1.Import
+	(*Appliance)(nil),            // 80: mica.agent.v1.Appliance
+	(*Export)(nil),               // 81: mica.agent.v1.Export
+	(*Upload)(nil),               // 82: mica.agent.v1.Upload
+	(*Line)(nil),                 // 83: mica.agent.v1.Line
+	(*VPC)(nil),                  // 84: mica.agent.v1.VPC
+	(*ACL)(nil),                  // 85: mica.agent.v1.ACL
+	(*ACLEntry)(nil),             // 86: mica.agent.v1.ACLEntry
+	(*Peering)(nil),              // 87: mica.agent.v1.Peering
+	(*PrefixList)(nil),           // 88: mica.agent.v1.PrefixList
+	(*Name)(nil),                 // 89: mica.agent.v1.Name
+	(*FlowLog)(nil),              // 90: mica.agent.v1.FlowLog
+	(*Mirror)(nil),               // 91: mica.agent.v1.Mirror
+	(*Encryption)(nil),           // 92: mica.agent.v1.Encryption
+	(*TunnelKey)(nil),            // 93: mica.agent.v1.TunnelKey
+	(*EncryptionStatus)(nil),     // 94: mica.agent.v1.EncryptionStatus
+	(*DHCPOptions)(nil),          // 95: mica.agent.v1.DHCPOptions
+	(*Subnet)(nil),               // 96: mica.agent.v1.Subnet
+	(*Route)(nil),                // 97: mica.agent.v1.Route
+	(*Members)(nil),              // 98: mica.agent.v1.Members
+	(*Remote)(nil),               // 99: mica.agent.v1.Remote
+	(*Group)(nil),                // 100: mica.agent.v1.Group
+	(*Neighbour)(nil),            // 101: mica.agent.v1.Neighbour
+	(*Rule)(nil),                 // 102: mica.agent.v1.Rule
+	(*Report)(nil),               // 103: mica.agent.v1.Report
+	(*KeptGuests)(nil),           // 104: mica.agent.v1.KeptGuests
+	(*KeptGuest)(nil),            // 105: mica.agent.v1.KeptGuest
+	(*HostStatus)(nil),           // 106: mica.agent.v1.HostStatus
+	(*PoolRepository)(nil),       // 107: mica.agent.v1.PoolRepository
+	(*EdgeStatus)(nil),           // 108: mica.agent.v1.EdgeStatus
+	(*BGPSession)(nil),           // 109: mica.agent.v1.BGPSession
+	(*HostDevice)(nil),           // 110: mica.agent.v1.HostDevice
+	(*BootDevice)(nil),           // 111: mica.agent.v1.BootDevice
+	(*NATStatus)(nil),            // 112: mica.agent.v1.NATStatus
+	(*BootStatus)(nil),           // 113: mica.agent.v1.BootStatus
+	(*AttachmentStatus)(nil),     // 114: mica.agent.v1.AttachmentStatus
+	(*Step)(nil),                 // 115: mica.agent.v1.Step
+	(*VolumeLabel)(nil),          // 116: mica.agent.v1.VolumeLabel
+	(*VolumeStatus)(nil),         // 117: mica.agent.v1.VolumeStatus
+	(*SnapshotStatus)(nil),       // 118: mica.agent.v1.SnapshotStatus
+	(*Command)(nil),              // 119: mica.agent.v1.Command
+	(*ReadFiles)(nil),            // 120: mica.agent.v1.ReadFiles
+	(*GuestListing)(nil),         // 121: mica.agent.v1.GuestListing
+	(*GuestFile)(nil),            // 122: mica.agent.v1.GuestFile
+	(*GuestFilesystem)(nil),      // 123: mica.agent.v1.GuestFilesystem
+	(*ReadTPM)(nil),              // 124: mica.agent.v1.ReadTPM
+	(*GuestExec)(nil),            // 125: mica.agent.v1.GuestExec
+	(*OpenGuestStream)(nil),      // 126: mica.agent.v1.OpenGuestStream
+	(*Screenshot)(nil),           // 127: mica.agent.v1.Screenshot
+	(*Diagnose)(nil),             // 128: mica.agent.v1.Diagnose
+	(*Survey)(nil),               // 129: mica.agent.v1.Survey
+	(*HostSurvey)(nil),           // 130: mica.agent.v1.HostSurvey
+	(*ReadLoad)(nil),             // 131: mica.agent.v1.ReadLoad
+	(*HostLoad)(nil),             // 132: mica.agent.v1.HostLoad
+	(*ReadVariables)(nil),        // 133: mica.agent.v1.ReadVariables
+	(*SetAside)(nil),             // 134: mica.agent.v1.SetAside
+	(*MoveRepository)(nil),       // 135: mica.agent.v1.MoveRepository
+	(*KeepState)(nil),            // 136: mica.agent.v1.KeepState
+	(*VerifySnapshot)(nil),       // 137: mica.agent.v1.VerifySnapshot
+	(*ListBlocks)(nil),           // 138: mica.agent.v1.ListBlocks
+	(*BlockList)(nil),            // 139: mica.agent.v1.BlockList
+	(*GetBlock)(nil),             // 140: mica.agent.v1.GetBlock
+	(*PutBlock)(nil),             // 141: mica.agent.v1.PutBlock
+	(*EndKept)(nil),              // 142: mica.agent.v1.EndKept
+	(*ConsoleOutput)(nil),        // 143: mica.agent.v1.ConsoleOutput
+	(*OpenConsole)(nil),          // 144: mica.agent.v1.OpenConsole
+	(*OpenScreen)(nil),           // 145: mica.agent.v1.OpenScreen
+	(*OpenTunnel)(nil),           // 146: mica.agent.v1.OpenTunnel
+	(*ExplainBoot)(nil),          // 147: mica.agent.v1.ExplainBoot
+	(*Probe)(nil),                // 148: mica.agent.v1.Probe
+	(*ProbeResult)(nil),          // 149: mica.agent.v1.ProbeResult
+	(*Counter)(nil),              // 150: mica.agent.v1.Counter
+	(*Watch)(nil),                // 151: mica.agent.v1.Watch
+	(*EndWatch)(nil),             // 152: mica.agent.v1.EndWatch
+	(*WatchResult)(nil),          // 153: mica.agent.v1.WatchResult
+	(*Sighting)(nil),             // 154: mica.agent.v1.Sighting
+	(*Reply)(nil),                // 155: mica.agent.v1.Reply
+	(*Chunk)(nil),                // 156: mica.agent.v1.Chunk
+	(*Visitor)(nil),              // 157: mica.agent.v1.Visitor
+	(*TrustRequest)(nil),         // 158: mica.agent.v1.TrustRequest
+	(*TrustReply)(nil),           // 159: mica.agent.v1.TrustReply
+	(*CredentialsRequest)(nil),   // 160: mica.agent.v1.CredentialsRequest
+	(*RoleCredentials)(nil),      // 161: mica.agent.v1.RoleCredentials
+	(*ConnectKeysRequest)(nil),   // 162: mica.agent.v1.ConnectKeysRequest
+	(*ConnectKeysReply)(nil),     // 163: mica.agent.v1.ConnectKeysReply
+	(*CephRequest)(nil),          // 164: mica.agent.v1.CephRequest
+	(*MeterReport)(nil),          // 165: mica.agent.v1.MeterReport
+	nil,                          // 166: mica.agent.v1.Measurement.ValuesEntry
+	(*NUMANode_HugePages)(nil),   // 167: mica.agent.v1.NUMANode.HugePages
+	nil,                          // 168: mica.agent.v1.Balancer.AttributesEntry
+	nil,                          // 169: mica.agent.v1.Balancer.PeersEntry
+	nil,                          // 170: mica.agent.v1.Balancer.LogTokensEntry
+	(*Balancer_Listener)(nil),    // 171: mica.agent.v1.Balancer.Listener
+	(*Balancer_Route)(nil),       // 172: mica.agent.v1.Balancer.Route
+	(*Balancer_Rewrite)(nil),     // 173: mica.agent.v1.Balancer.Rewrite
+	(*Balancer_Condition)(nil),   // 174: mica.agent.v1.Balancer.Condition
+	(*Balancer_Share)(nil),       // 175: mica.agent.v1.Balancer.Share
+	(*Balancer_TargetGroup)(nil), // 176: mica.agent.v1.Balancer.TargetGroup
+	(*Balancer_Check)(nil),       // 177: mica.agent.v1.Balancer.Check
+	(*Balancer_Target)(nil),      // 178: mica.agent.v1.Balancer.Target
+	nil,                          // 179: mica.agent.v1.Balancer.Listener.AttributesEntry
+	nil,                          // 180: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	nil,                          // 181: mica.agent.v1.NodeStatus.TargetsEntry
+	(*NodeStatus_Health)(nil),    // 182: mica.agent.v1.NodeStatus.Health
+	nil,                          // 183: mica.agent.v1.Metadata.TagsEntry
+	nil,                          // 184: mica.agent.v1.Metadata.NoticesEntry
+	(*HoldSnapshots_Check)(nil),  // 185: mica.agent.v1.HoldSnapshots.Check
+	nil,                          // 186: mica.agent.v1.HeldSnapshots.DamageEntry
+	(*Mirror_Session)(nil),       // 187: mica.agent.v1.Mirror.Session
+	(*Mirror_Rule)(nil),          // 188: mica.agent.v1.Mirror.Rule
+	(*Mirror_Ports)(nil),         // 189: mica.agent.v1.Mirror.Ports
+	(*Encryption_Peer)(nil),      // 190: mica.agent.v1.Encryption.Peer
+	(*ReadFiles_Snapshot)(nil),   // 191: mica.agent.v1.ReadFiles.Snapshot
+	(*HostLoad_Sample)(nil),      // 192: mica.agent.v1.HostLoad.Sample
+	(*HostLoad_Guest)(nil),       // 193: mica.agent.v1.HostLoad.Guest
+	nil,                          // 194: mica.agent.v1.ConnectKeysReply.KeysEntry
+	nil,                          // 195: mica.agent.v1.ConnectKeysReply.StaplesEntry
+	(*MeterReport_Reading)(nil),  // 196: mica.agent.v1.MeterReport.Reading
+	nil,                          // 197: mica.agent.v1.MeterReport.Reading.BytesEntry
+	(*RecordSet)(nil),            // 198: mica.agent.v1.RecordSet
+	(*ProbeSettings)(nil),        // 199: mica.agent.v1.ProbeSettings
+	(*CPUCredits)(nil),           // 200: mica.agent.v1.CPUCredits
+	(*Identity)(nil),             // 201: mica.agent.v1.Identity
+	(*HostedZone)(nil),           // 202: mica.agent.v1.HostedZone
+	(*StatusCheck)(nil),          // 203: mica.agent.v1.StatusCheck
+	(*UseRepository)(nil),        // 204: mica.agent.v1.UseRepository
+	(*RepositoryCall)(nil),       // 205: mica.agent.v1.RepositoryCall
 }
 var file_agent_proto_depIdxs = []int32{
-	11,  // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
-	174, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
-	21,  // 2: mica.agent.v1.FromAgent.hello:type_name -> mica.agent.v1.Hello
-	27,  // 3: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
-	106, // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
-	163, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
-	24,  // 6: mica.agent.v1.FromAgent.inventory:type_name -> mica.agent.v1.Inventory
-	23,  // 7: mica.agent.v1.ToAgent.welcome:type_name -> mica.agent.v1.Welcome
-	29,  // 8: mica.agent.v1.ToAgent.update:type_name -> mica.agent.v1.Update
-	122, // 9: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
-	28,  // 10: mica.agent.v1.ToAgent.lease:type_name -> mica.agent.v1.Lease
-	18,  // 11: mica.agent.v1.ToAgent.redirect:type_name -> mica.agent.v1.Redirect
-	19,  // 12: mica.agent.v1.ToAgent.servers:type_name -> mica.agent.v1.Servers
-	20,  // 13: mica.agent.v1.Redirect.servers:type_name -> mica.agent.v1.Server
-	20,  // 14: mica.agent.v1.Servers.servers:type_name -> mica.agent.v1.Server
-	22,  // 15: mica.agent.v1.Hello.nodes:type_name -> mica.agent.v1.NUMANode
-	26,  // 16: mica.agent.v1.Hello.history:type_name -> mica.agent.v1.History
-	175, // 17: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
-	26,  // 18: mica.agent.v1.Welcome.history:type_name -> mica.agent.v1.History
-	59,  // 19: mica.agent.v1.Inventory.volumes:type_name -> mica.agent.v1.Volume
-	25,  // 20: mica.agent.v1.Inventory.boots:type_name -> mica.agent.v1.LastBoot
-	31,  // 21: mica.agent.v1.LastBoot.assigned:type_name -> mica.agent.v1.Boot
-	30,  // 22: mica.agent.v1.Update.put:type_name -> mica.agent.v1.Item
-	26,  // 23: mica.agent.v1.Update.history:type_name -> mica.agent.v1.History
-	31,  // 24: mica.agent.v1.Item.boot:type_name -> mica.agent.v1.Boot
-	59,  // 25: mica.agent.v1.Item.volume:type_name -> mica.agent.v1.Volume
-	85,  // 26: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
-	103, // 27: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
-	102, // 28: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
-	46,  // 29: mica.agent.v1.Item.nat:type_name -> mica.agent.v1.NATGateway
-	93,  // 30: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
-	91,  // 31: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
-	101, // 32: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
-	95,  // 33: mica.agent.v1.Item.encryption:type_name -> mica.agent.v1.Encryption
-	94,  // 34: mica.agent.v1.Item.mirror:type_name -> mica.agent.v1.Mirror
-	43,  // 35: mica.agent.v1.Item.lan:type_name -> mica.agent.v1.LAN
-	104, // 36: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
-	90,  // 37: mica.agent.v1.Item.record_set:type_name -> mica.agent.v1.RecordSet
-	77,  // 38: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
-	84,  // 39: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
-	82,  // 40: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
-	37,  // 41: mica.agent.v1.Item.template:type_name -> mica.agent.v1.Template
-	79,  // 42: mica.agent.v1.Item.incoming_replica:type_name -> mica.agent.v1.IncomingReplica
-	78,  // 43: mica.agent.v1.Item.held_disk:type_name -> mica.agent.v1.HeldDisk
+	10,  // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
+	166, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
+	20,  // 2: mica.agent.v1.FromAgent.hello:type_name -> mica.agent.v1.Hello
+	26,  // 3: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
+	103, // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
+	155, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
+	23,  // 6: mica.agent.v1.FromAgent.inventory:type_name -> mica.agent.v1.Inventory
+	22,  // 7: mica.agent.v1.ToAgent.welcome:type_name -> mica.agent.v1.Welcome
+	28,  // 8: mica.agent.v1.ToAgent.update:type_name -> mica.agent.v1.Update
+	119, // 9: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
+	27,  // 10: mica.agent.v1.ToAgent.lease:type_name -> mica.agent.v1.Lease
+	17,  // 11: mica.agent.v1.ToAgent.redirect:type_name -> mica.agent.v1.Redirect
+	18,  // 12: mica.agent.v1.ToAgent.servers:type_name -> mica.agent.v1.Servers
+	19,  // 13: mica.agent.v1.Redirect.servers:type_name -> mica.agent.v1.Server
+	19,  // 14: mica.agent.v1.Servers.servers:type_name -> mica.agent.v1.Server
+	21,  // 15: mica.agent.v1.Hello.nodes:type_name -> mica.agent.v1.NUMANode
+	25,  // 16: mica.agent.v1.Hello.history:type_name -> mica.agent.v1.History
+	167, // 17: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
+	25,  // 18: mica.agent.v1.Welcome.history:type_name -> mica.agent.v1.History
+	58,  // 19: mica.agent.v1.Inventory.volumes:type_name -> mica.agent.v1.Volume
+	24,  // 20: mica.agent.v1.Inventory.boots:type_name -> mica.agent.v1.LastBoot
+	30,  // 21: mica.agent.v1.LastBoot.assigned:type_name -> mica.agent.v1.Boot
+	29,  // 22: mica.agent.v1.Update.put:type_name -> mica.agent.v1.Item
+	25,  // 23: mica.agent.v1.Update.history:type_name -> mica.agent.v1.History
+	30,  // 24: mica.agent.v1.Item.boot:type_name -> mica.agent.v1.Boot
+	58,  // 25: mica.agent.v1.Item.volume:type_name -> mica.agent.v1.Volume
+	84,  // 26: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
+	100, // 27: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
+	99,  // 28: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
+	45,  // 29: mica.agent.v1.Item.nat:type_name -> mica.agent.v1.NATGateway
+	90,  // 30: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
+	88,  // 31: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
+	98,  // 32: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
+	92,  // 33: mica.agent.v1.Item.encryption:type_name -> mica.agent.v1.Encryption
+	91,  // 34: mica.agent.v1.Item.mirror:type_name -> mica.agent.v1.Mirror
+	42,  // 35: mica.agent.v1.Item.lan:type_name -> mica.agent.v1.LAN
+	101, // 36: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
+	198, // 37: mica.agent.v1.Item.record_set:type_name -> mica.agent.v1.RecordSet
+	76,  // 38: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
+	83,  // 39: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
+	81,  // 40: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
+	36,  // 41: mica.agent.v1.Item.template:type_name -> mica.agent.v1.Template
+	78,  // 42: mica.agent.v1.Item.incoming_replica:type_name -> mica.agent.v1.IncomingReplica
+	77,  // 43: mica.agent.v1.Item.held_disk:type_name -> mica.agent.v1.HeldDisk
 	0,   // 44: mica.agent.v1.Boot.want:type_name -> mica.agent.v1.Boot.Want
-	33,  // 45: mica.agent.v1.Boot.pinning:type_name -> mica.agent.v1.Pinning
-	42,  // 46: mica.agent.v1.Boot.interfaces:type_name -> mica.agent.v1.Interface
-	55,  // 47: mica.agent.v1.Boot.metadata:type_name -> mica.agent.v1.Metadata
-	60,  // 48: mica.agent.v1.Boot.guard:type_name -> mica.agent.v1.Guard
-	40,  // 49: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
-	41,  // 50: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
-	39,  // 51: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
-	114, // 52: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
-	32,  // 53: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
-	216, // 54: mica.agent.v1.Boot.probe_settings:type_name -> mica.agent.v1.ProbeSettings
-	217, // 55: mica.agent.v1.Boot.cpu_credits:type_name -> mica.agent.v1.CPUCredits
+	32,  // 45: mica.agent.v1.Boot.pinning:type_name -> mica.agent.v1.Pinning
+	41,  // 46: mica.agent.v1.Boot.interfaces:type_name -> mica.agent.v1.Interface
+	54,  // 47: mica.agent.v1.Boot.metadata:type_name -> mica.agent.v1.Metadata
+	59,  // 48: mica.agent.v1.Boot.guard:type_name -> mica.agent.v1.Guard
+	39,  // 49: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
+	40,  // 50: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
+	38,  // 51: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
+	111, // 52: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
+	31,  // 53: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
+	199, // 54: mica.agent.v1.Boot.probe_settings:type_name -> mica.agent.v1.ProbeSettings
+	200, // 55: mica.agent.v1.Boot.cpu_credits:type_name -> mica.agent.v1.CPUCredits
 	1,   // 56: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
-	35,  // 57: mica.agent.v1.Hardware.cpu_model:type_name -> mica.agent.v1.CPUModel
-	34,  // 58: mica.agent.v1.Hardware.peripherals:type_name -> mica.agent.v1.Peripherals
-	31,  // 59: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
-	59,  // 60: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
+	34,  // 57: mica.agent.v1.Hardware.cpu_model:type_name -> mica.agent.v1.CPUModel
+	33,  // 58: mica.agent.v1.Hardware.peripherals:type_name -> mica.agent.v1.Peripherals
+	30,  // 59: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
+	58,  // 60: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
 	2,   // 61: mica.agent.v1.Disk.detach:type_name -> mica.agent.v1.Interface.Detach
-	45,  // 62: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
+	44,  // 62: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
 	2,   // 63: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
-	43,  // 64: mica.agent.v1.Interface.lan:type_name -> mica.agent.v1.LAN
-	42,  // 65: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
-	51,  // 66: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
-	47,  // 67: mica.agent.v1.NATGateway.client_vpn:type_name -> mica.agent.v1.ClientVPN
-	52,  // 68: mica.agent.v1.NATGateway.service_link:type_name -> mica.agent.v1.ServiceLink
-	50,  // 69: mica.agent.v1.VPNConnectionList.connections:type_name -> mica.agent.v1.VPNConnection
-	176, // 70: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
-	179, // 71: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
-	184, // 72: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
-	177, // 73: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
-	178, // 74: mica.agent.v1.Balancer.log_tokens:type_name -> mica.agent.v1.Balancer.LogTokensEntry
-	189, // 75: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
-	191, // 76: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
-	57,  // 77: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
-	56,  // 78: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
-	192, // 79: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
-	218, // 80: mica.agent.v1.Metadata.identity:type_name -> mica.agent.v1.Identity
-	58,  // 81: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
-	71,  // 82: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
-	72,  // 83: mica.agent.v1.Volume.snapshot_at:type_name -> mica.agent.v1.PeerRepository
-	119, // 84: mica.agent.v1.Volume.label:type_name -> mica.agent.v1.VolumeLabel
-	71,  // 85: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
-	63,  // 86: mica.agent.v1.Volume.pool_move:type_name -> mica.agent.v1.PoolMove
-	61,  // 87: mica.agent.v1.Volume.file_server:type_name -> mica.agent.v1.FileServer
-	60,  // 88: mica.agent.v1.FileServer.guard:type_name -> mica.agent.v1.Guard
+	42,  // 64: mica.agent.v1.Interface.lan:type_name -> mica.agent.v1.LAN
+	41,  // 65: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
+	50,  // 66: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
+	46,  // 67: mica.agent.v1.NATGateway.client_vpn:type_name -> mica.agent.v1.ClientVPN
+	51,  // 68: mica.agent.v1.NATGateway.service_link:type_name -> mica.agent.v1.ServiceLink
+	49,  // 69: mica.agent.v1.VPNConnectionList.connections:type_name -> mica.agent.v1.VPNConnection
+	168, // 70: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
+	171, // 71: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
+	176, // 72: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
+	169, // 73: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
+	170, // 74: mica.agent.v1.Balancer.log_tokens:type_name -> mica.agent.v1.Balancer.LogTokensEntry
+	181, // 75: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
+	183, // 76: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
+	56,  // 77: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
+	55,  // 78: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
+	184, // 79: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
+	201, // 80: mica.agent.v1.Metadata.identity:type_name -> mica.agent.v1.Identity
+	57,  // 81: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
+	70,  // 82: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
+	71,  // 83: mica.agent.v1.Volume.snapshot_at:type_name -> mica.agent.v1.PeerRepository
+	116, // 84: mica.agent.v1.Volume.label:type_name -> mica.agent.v1.VolumeLabel
+	70,  // 85: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
+	62,  // 86: mica.agent.v1.Volume.pool_move:type_name -> mica.agent.v1.PoolMove
+	60,  // 87: mica.agent.v1.Volume.file_server:type_name -> mica.agent.v1.FileServer
+	59,  // 88: mica.agent.v1.FileServer.guard:type_name -> mica.agent.v1.Guard
 	3,   // 89: mica.agent.v1.ChangePool.kind:type_name -> mica.agent.v1.ChangePool.Kind
-	72,  // 90: mica.agent.v1.CopySnapshots.from:type_name -> mica.agent.v1.PeerRepository
-	72,  // 91: mica.agent.v1.HoldSnapshots.from:type_name -> mica.agent.v1.PeerRepository
-	193, // 92: mica.agent.v1.HoldSnapshots.check:type_name -> mica.agent.v1.HoldSnapshots.Check
-	194, // 93: mica.agent.v1.HeldSnapshots.damage:type_name -> mica.agent.v1.HeldSnapshots.DamageEntry
-	83,  // 94: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
-	80,  // 95: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
-	72,  // 96: mica.agent.v1.Snapshot.to:type_name -> mica.agent.v1.PeerRepository
-	72,  // 97: mica.agent.v1.Snapshot.source_at:type_name -> mica.agent.v1.PeerRepository
-	77,  // 98: mica.agent.v1.HeldDisk.snapshot:type_name -> mica.agent.v1.Snapshot
-	59,  // 99: mica.agent.v1.HeldDisk.file:type_name -> mica.agent.v1.Volume
-	99,  // 100: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
-	92,  // 101: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
-	86,  // 102: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
-	88,  // 103: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
-	53,  // 104: mica.agent.v1.VPC.forwarders:type_name -> mica.agent.v1.Forwarder
-	98,  // 105: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
-	89,  // 106: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
-	99,  // 107: mica.agent.v1.VPC.ipv6_only_subnets:type_name -> mica.agent.v1.Subnet
-	87,  // 108: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
-	87,  // 109: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
-	4,   // 110: mica.agent.v1.RecordSet.policy:type_name -> mica.agent.v1.RecordSet.Policy
-	195, // 111: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
-	198, // 112: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
-	96,  // 113: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
-	100, // 114: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
-	100, // 115: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
-	105, // 116: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
-	105, // 117: mica.agent.v1.Group.ipv6_rules:type_name -> mica.agent.v1.Rule
-	92,  // 118: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
-	116, // 119: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
-	120, // 120: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
-	115, // 121: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
-	54,  // 122: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
-	121, // 123: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
-	38,  // 124: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
-	62,  // 125: mica.agent.v1.Report.file_servers:type_name -> mica.agent.v1.FileServerStatus
-	107, // 126: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
-	109, // 127: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
-	108, // 128: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
-	31,  // 129: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
-	59,  // 130: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
-	59,  // 131: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
-	36,  // 132: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
-	97,  // 133: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
-	44,  // 134: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
-	111, // 135: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
-	113, // 136: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
-	65,  // 137: mica.agent.v1.HostStatus.pools:type_name -> mica.agent.v1.Pool
-	66,  // 138: mica.agent.v1.HostStatus.drives:type_name -> mica.agent.v1.Drive
-	110, // 139: mica.agent.v1.HostStatus.pool_repositories:type_name -> mica.agent.v1.PoolRepository
-	112, // 140: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
-	5,   // 141: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
-	118, // 142: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
-	117, // 143: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
-	219, // 144: mica.agent.v1.BootStatus.status_check:type_name -> mica.agent.v1.StatusCheck
-	6,   // 145: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
-	7,   // 146: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
-	64,  // 147: mica.agent.v1.VolumeStatus.pool_move:type_name -> mica.agent.v1.PoolMoveStatus
-	8,   // 148: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
-	81,  // 149: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
-	151, // 150: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
-	152, // 151: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
-	155, // 152: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
-	156, // 153: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
-	159, // 154: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
-	160, // 155: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
-	150, // 156: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
-	146, // 157: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
-	148, // 158: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
-	149, // 159: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
-	143, // 160: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
-	144, // 161: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
-	145, // 162: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
-	153, // 163: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
-	136, // 164: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
-	154, // 165: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
-	48,  // 166: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
-	130, // 167: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
-	131, // 168: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
-	134, // 169: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
-	128, // 170: mica.agent.v1.Command.guest_exec:type_name -> mica.agent.v1.GuestExec
-	129, // 171: mica.agent.v1.Command.open_guest_stream:type_name -> mica.agent.v1.OpenGuestStream
-	137, // 172: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
-	140, // 173: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
-	142, // 174: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
-	73,  // 175: mica.agent.v1.Command.copy_snapshots:type_name -> mica.agent.v1.CopySnapshots
-	76,  // 176: mica.agent.v1.Command.remove_snapshots:type_name -> mica.agent.v1.RemoveSnapshots
-	74,  // 177: mica.agent.v1.Command.hold_snapshots:type_name -> mica.agent.v1.HoldSnapshots
-	127, // 178: mica.agent.v1.Command.read_tpm:type_name -> mica.agent.v1.ReadTPM
-	67,  // 179: mica.agent.v1.Command.change_pool:type_name -> mica.agent.v1.ChangePool
-	123, // 180: mica.agent.v1.Command.read_files:type_name -> mica.agent.v1.ReadFiles
-	172, // 181: mica.agent.v1.Command.ceph:type_name -> mica.agent.v1.CephRequest
-	132, // 182: mica.agent.v1.Command.survey:type_name -> mica.agent.v1.Survey
-	199, // 183: mica.agent.v1.ReadFiles.snapshots:type_name -> mica.agent.v1.ReadFiles.Snapshot
-	9,   // 184: mica.agent.v1.ReadFiles.want:type_name -> mica.agent.v1.ReadFiles.Want
-	125, // 185: mica.agent.v1.GuestListing.file:type_name -> mica.agent.v1.GuestFile
-	125, // 186: mica.agent.v1.GuestListing.entries:type_name -> mica.agent.v1.GuestFile
-	126, // 187: mica.agent.v1.GuestListing.filesystems:type_name -> mica.agent.v1.GuestFilesystem
-	128, // 188: mica.agent.v1.OpenGuestStream.exec:type_name -> mica.agent.v1.GuestExec
-	200, // 189: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
-	201, // 190: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
-	202, // 191: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
-	139, // 192: mica.agent.v1.RepositoryUsed.disk:type_name -> mica.agent.v1.FolderDisk
-	205, // 193: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
-	206, // 194: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
-	207, // 195: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
-	208, // 196: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
-	209, // 197: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
-	210, // 198: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
-	211, // 199: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
-	203, // 200: mica.agent.v1.RepositoryCall.put_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
-	203, // 201: mica.agent.v1.RepositoryCall.get_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
-	204, // 202: mica.agent.v1.RepositoryCall.list_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
-	204, // 203: mica.agent.v1.RepositoryCall.delete_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
-	158, // 204: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
-	162, // 205: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
-	158, // 206: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
-	165, // 207: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
-	212, // 208: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
-	213, // 209: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
-	214, // 210: mica.agent.v1.MeterReport.readings:type_name -> mica.agent.v1.MeterReport.Reading
-	180, // 211: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
-	187, // 212: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
-	182, // 213: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
-	183, // 214: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
-	181, // 215: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	181, // 216: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	188, // 217: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	185, // 218: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
-	186, // 219: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
-	190, // 220: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
-	196, // 221: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
-	197, // 222: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
-	197, // 223: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
-	96,  // 224: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
-	215, // 225: mica.agent.v1.MeterReport.Reading.bytes:type_name -> mica.agent.v1.MeterReport.Reading.BytesEntry
-	16,  // 226: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
-	164, // 227: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
-	168, // 228: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
-	164, // 229: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
-	166, // 230: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
-	69,  // 231: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
-	170, // 232: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
-	10,  // 233: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
-	173, // 234: mica.agent.v1.Control.Meter:input_type -> mica.agent.v1.MeterReport
-	13,  // 235: mica.agent.v1.Control.PutLog:input_type -> mica.agent.v1.LogBatch
-	14,  // 236: mica.agent.v1.Control.ReadObject:input_type -> mica.agent.v1.ObjectData
-	14,  // 237: mica.agent.v1.Control.WriteObject:input_type -> mica.agent.v1.ObjectData
-	17,  // 238: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
-	164, // 239: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
-	169, // 240: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
-	164, // 241: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
-	167, // 242: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
-	70,  // 243: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
-	171, // 244: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
-	12,  // 245: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
-	12,  // 246: mica.agent.v1.Control.Meter:output_type -> mica.agent.v1.MeasureReply
-	15,  // 247: mica.agent.v1.Control.PutLog:output_type -> mica.agent.v1.Stored
-	14,  // 248: mica.agent.v1.Control.ReadObject:output_type -> mica.agent.v1.ObjectData
-	15,  // 249: mica.agent.v1.Control.WriteObject:output_type -> mica.agent.v1.Stored
-	238, // [238:250] is the sub-list for method output_type
-	226, // [226:238] is the sub-list for method input_type
-	226, // [226:226] is the sub-list for extension type_name
-	226, // [226:226] is the sub-list for extension extendee
-	0,   // [0:226] is the sub-list for field type_name
+	71,  // 90: mica.agent.v1.CopySnapshots.from:type_name -> mica.agent.v1.PeerRepository
+	71,  // 91: mica.agent.v1.HoldSnapshots.from:type_name -> mica.agent.v1.PeerRepository
+	185, // 92: mica.agent.v1.HoldSnapshots.check:type_name -> mica.agent.v1.HoldSnapshots.Check
+	186, // 93: mica.agent.v1.HeldSnapshots.damage:type_name -> mica.agent.v1.HeldSnapshots.DamageEntry
+	82,  // 94: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
+	79,  // 95: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
+	71,  // 96: mica.agent.v1.Snapshot.to:type_name -> mica.agent.v1.PeerRepository
+	71,  // 97: mica.agent.v1.Snapshot.source_at:type_name -> mica.agent.v1.PeerRepository
+	76,  // 98: mica.agent.v1.HeldDisk.snapshot:type_name -> mica.agent.v1.Snapshot
+	58,  // 99: mica.agent.v1.HeldDisk.file:type_name -> mica.agent.v1.Volume
+	96,  // 100: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
+	89,  // 101: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
+	85,  // 102: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
+	87,  // 103: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
+	52,  // 104: mica.agent.v1.VPC.forwarders:type_name -> mica.agent.v1.Forwarder
+	95,  // 105: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
+	202, // 106: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
+	96,  // 107: mica.agent.v1.VPC.ipv6_only_subnets:type_name -> mica.agent.v1.Subnet
+	86,  // 108: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
+	86,  // 109: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
+	187, // 110: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
+	190, // 111: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
+	93,  // 112: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
+	97,  // 113: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
+	97,  // 114: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
+	102, // 115: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
+	102, // 116: mica.agent.v1.Group.ipv6_rules:type_name -> mica.agent.v1.Rule
+	89,  // 117: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
+	113, // 118: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
+	117, // 119: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
+	112, // 120: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
+	53,  // 121: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
+	118, // 122: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
+	37,  // 123: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
+	61,  // 124: mica.agent.v1.Report.file_servers:type_name -> mica.agent.v1.FileServerStatus
+	104, // 125: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
+	106, // 126: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
+	105, // 127: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
+	30,  // 128: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
+	58,  // 129: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
+	58,  // 130: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
+	35,  // 131: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
+	94,  // 132: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
+	43,  // 133: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
+	108, // 134: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
+	110, // 135: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
+	64,  // 136: mica.agent.v1.HostStatus.pools:type_name -> mica.agent.v1.Pool
+	65,  // 137: mica.agent.v1.HostStatus.drives:type_name -> mica.agent.v1.Drive
+	107, // 138: mica.agent.v1.HostStatus.pool_repositories:type_name -> mica.agent.v1.PoolRepository
+	109, // 139: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
+	4,   // 140: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
+	115, // 141: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
+	114, // 142: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
+	203, // 143: mica.agent.v1.BootStatus.status_check:type_name -> mica.agent.v1.StatusCheck
+	5,   // 144: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
+	6,   // 145: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
+	63,  // 146: mica.agent.v1.VolumeStatus.pool_move:type_name -> mica.agent.v1.PoolMoveStatus
+	7,   // 147: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
+	80,  // 148: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
+	143, // 149: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
+	144, // 150: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
+	147, // 151: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
+	148, // 152: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
+	151, // 153: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
+	152, // 154: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
+	142, // 155: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
+	138, // 156: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
+	140, // 157: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
+	141, // 158: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
+	135, // 159: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
+	136, // 160: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
+	137, // 161: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
+	145, // 162: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
+	133, // 163: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
+	146, // 164: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
+	47,  // 165: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
+	127, // 166: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
+	128, // 167: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
+	131, // 168: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
+	125, // 169: mica.agent.v1.Command.guest_exec:type_name -> mica.agent.v1.GuestExec
+	126, // 170: mica.agent.v1.Command.open_guest_stream:type_name -> mica.agent.v1.OpenGuestStream
+	204, // 171: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
+	205, // 172: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
+	134, // 173: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
+	72,  // 174: mica.agent.v1.Command.copy_snapshots:type_name -> mica.agent.v1.CopySnapshots
+	75,  // 175: mica.agent.v1.Command.remove_snapshots:type_name -> mica.agent.v1.RemoveSnapshots
+	73,  // 176: mica.agent.v1.Command.hold_snapshots:type_name -> mica.agent.v1.HoldSnapshots
+	124, // 177: mica.agent.v1.Command.read_tpm:type_name -> mica.agent.v1.ReadTPM
+	66,  // 178: mica.agent.v1.Command.change_pool:type_name -> mica.agent.v1.ChangePool
+	120, // 179: mica.agent.v1.Command.read_files:type_name -> mica.agent.v1.ReadFiles
+	164, // 180: mica.agent.v1.Command.ceph:type_name -> mica.agent.v1.CephRequest
+	129, // 181: mica.agent.v1.Command.survey:type_name -> mica.agent.v1.Survey
+	191, // 182: mica.agent.v1.ReadFiles.snapshots:type_name -> mica.agent.v1.ReadFiles.Snapshot
+	8,   // 183: mica.agent.v1.ReadFiles.want:type_name -> mica.agent.v1.ReadFiles.Want
+	122, // 184: mica.agent.v1.GuestListing.file:type_name -> mica.agent.v1.GuestFile
+	122, // 185: mica.agent.v1.GuestListing.entries:type_name -> mica.agent.v1.GuestFile
+	123, // 186: mica.agent.v1.GuestListing.filesystems:type_name -> mica.agent.v1.GuestFilesystem
+	125, // 187: mica.agent.v1.OpenGuestStream.exec:type_name -> mica.agent.v1.GuestExec
+	192, // 188: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
+	193, // 189: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
+	150, // 190: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
+	154, // 191: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
+	150, // 192: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
+	157, // 193: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
+	194, // 194: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
+	195, // 195: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
+	196, // 196: mica.agent.v1.MeterReport.readings:type_name -> mica.agent.v1.MeterReport.Reading
+	172, // 197: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
+	179, // 198: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
+	174, // 199: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
+	175, // 200: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
+	173, // 201: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	173, // 202: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	180, // 203: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	177, // 204: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
+	178, // 205: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
+	182, // 206: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
+	188, // 207: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
+	189, // 208: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
+	189, // 209: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
+	93,  // 210: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
+	197, // 211: mica.agent.v1.MeterReport.Reading.bytes:type_name -> mica.agent.v1.MeterReport.Reading.BytesEntry
+	15,  // 212: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
+	156, // 213: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
+	160, // 214: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
+	156, // 215: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
+	158, // 216: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
+	68,  // 217: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
+	162, // 218: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
+	9,   // 219: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
+	165, // 220: mica.agent.v1.Control.Meter:input_type -> mica.agent.v1.MeterReport
+	12,  // 221: mica.agent.v1.Control.PutLog:input_type -> mica.agent.v1.LogBatch
+	13,  // 222: mica.agent.v1.Control.ReadObject:input_type -> mica.agent.v1.ObjectData
+	13,  // 223: mica.agent.v1.Control.WriteObject:input_type -> mica.agent.v1.ObjectData
+	16,  // 224: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
+	156, // 225: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
+	161, // 226: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
+	156, // 227: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
+	159, // 228: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
+	69,  // 229: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
+	163, // 230: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
+	11,  // 231: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
+	11,  // 232: mica.agent.v1.Control.Meter:output_type -> mica.agent.v1.MeasureReply
+	14,  // 233: mica.agent.v1.Control.PutLog:output_type -> mica.agent.v1.Stored
+	13,  // 234: mica.agent.v1.Control.ReadObject:output_type -> mica.agent.v1.ObjectData
+	14,  // 235: mica.agent.v1.Control.WriteObject:output_type -> mica.agent.v1.Stored
+	224, // [224:236] is the sub-list for method output_type
+	212, // [212:224] is the sub-list for method input_type
+	212, // [212:212] is the sub-list for extension type_name
+	212, // [212:212] is the sub-list for extension extendee
+	0,   // [0:212] is the sub-list for field type_name
 }
 
 func init() { file_agent_proto_init() }
@@ -19619,8 +18074,10 @@ func file_agent_proto_init() {
 	if File_agent_proto != nil {
 		return
 	}
+	file_dns_proto_init()
 	file_guest_health_proto_init()
 	file_guest_identity_proto_init()
+	file_repository_proto_init()
 	file_agent_proto_msgTypes[6].OneofWrappers = []any{
 		(*FromAgent_Hello)(nil),
 		(*FromAgent_Heartbeat)(nil),
@@ -19660,7 +18117,7 @@ func file_agent_proto_init() {
 		(*Item_HeldDisk)(nil),
 	}
 	file_agent_proto_msgTypes[21].OneofWrappers = []any{}
-	file_agent_proto_msgTypes[112].OneofWrappers = []any{
+	file_agent_proto_msgTypes[110].OneofWrappers = []any{
 		(*Command_ConsoleOutput)(nil),
 		(*Command_OpenConsole)(nil),
 		(*Command_Explain)(nil),
@@ -19697,27 +18154,13 @@ func file_agent_proto_init() {
 		(*Command_Upkeep)(nil),
 		(*Command_Survey)(nil),
 	}
-	file_agent_proto_msgTypes[130].OneofWrappers = []any{
-		(*RepositoryCall_Inspect_)(nil),
-		(*RepositoryCall_Claim_)(nil),
-		(*RepositoryCall_PutState_)(nil),
-		(*RepositoryCall_GetState)(nil),
-		(*RepositoryCall_Delete_)(nil),
-		(*RepositoryCall_Check_)(nil),
-		(*RepositoryCall_StoreImage_)(nil),
-		(*RepositoryCall_Mirror_)(nil),
-		(*RepositoryCall_PutBlob)(nil),
-		(*RepositoryCall_GetBlob)(nil),
-		(*RepositoryCall_ListBlobs)(nil),
-		(*RepositoryCall_DeleteBlobs)(nil),
-	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_agent_proto_rawDesc), len(file_agent_proto_rawDesc)),
-			NumEnums:      10,
-			NumMessages:   206,
+			NumEnums:      9,
+			NumMessages:   189,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -1,2 +1,2 @@
-// Package agentpb is the Go code of agent.proto, made by go generate.
+// Package agentpb is the Go code of the .proto files, made by go generate.
 package agentpb
