@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"strings"
 
+	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
@@ -47,14 +48,21 @@ const DefaultRootGiB = 8
 // be registered.
 const PathImageFile = "/v1/images/file"
 
+// ListedImage is an item of GET /v1/images.
+type ListedImage struct {
+	*model.Image
+	// Overlap says why a copy adds no protection. It is empty for any other image.
+	Overlap string `json:",omitempty"`
+}
+
 func (a *API) images(r *http.Request) (any, error) {
 	v, err := a.read(r)
 	if err != nil {
 		return nil, err
 	}
-	out := []*model.Image{}
+	out := []ListedImage{}
 	for i := range store.Images.List(v) {
-		out = append(out, i)
+		out = append(out, ListedImage{Image: i, Overlap: string(copies.ImageOverlap(v, i))})
 	}
 	return out, nil
 }

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/monitor/problem"
+	"github.com/micacloud/mica/controlplane/services/dlm"
 	"github.com/micacloud/mica/controlplane/services/servicetest"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -104,6 +105,15 @@ var faults = map[string]func(tx *store.Tx, broken bool) error{
 		return errors.Join(
 			putLifecyclePolicy(tx, ""),
 			store.Volumes.Put(tx, &model.Volume{ID: "vol-1", Owned: problemOwner, State: model.VolumeAvailable, Tags: tags}),
+		)
+	},
+	"lifecycle-copy-late": func(tx *store.Tx, broken bool) error {
+		details := `{"Schedules": [{"Name": "daily", "CrossRegionCopyRules": [{"Target": "eu-west-1"}]}]}`
+		tags := model.Tags{dlm.TagPolicy: "policy-1", dlm.TagSchedule: "daily", dlm.TagAwaitedCopies: "eu-west-1"}
+		return errors.Join(
+			store.LifecyclePolicies.Put(tx, &model.LifecyclePolicy{ID: "policy-1", Owned: problemOwner, Enabled: true, Details: []byte(details)}),
+			store.Snapshots.Put(tx, &model.Snapshot{ID: "snap-1", Owned: problemOwner, State: model.SnapshotCompleted, Repository: "r", Tags: tags}),
+			store.Hosts.Put(tx, &model.Host{ID: "host-1", Up: !broken, Repository: "r"}),
 		)
 	},
 	"scaling-failed": func(tx *store.Tx, broken bool) error {

@@ -4,9 +4,11 @@ import (
 	"slices"
 
 	autoscaling "github.com/micacloud/mica/controlplane/services/autoscaling/cfn"
+	awsbackup "github.com/micacloud/mica/controlplane/services/awsbackup/cfn"
 	"github.com/micacloud/mica/controlplane/services/cloudformation/cdk"
 	cloudwatch "github.com/micacloud/mica/controlplane/services/cloudwatch/cfn"
 	config "github.com/micacloud/mica/controlplane/services/config/cfn"
+	dlm "github.com/micacloud/mica/controlplane/services/dlm/cfn"
 	ec2 "github.com/micacloud/mica/controlplane/services/ec2/cfn"
 	efs "github.com/micacloud/mica/controlplane/services/efs/cfn"
 	elbv2 "github.com/micacloud/mica/controlplane/services/elbv2/cfn"
@@ -25,9 +27,11 @@ import (
 // Providers are the CloudFormation resource types of all services.
 var Providers = slices.Concat(
 	autoscaling.Providers,
+	awsbackup.Providers,
 	cdk.Providers,
 	cloudwatch.Providers,
 	config.Providers,
+	dlm.Providers,
 	ec2.Providers,
 	efs.Providers,
 	elbv2.Providers,

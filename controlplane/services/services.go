@@ -74,7 +74,7 @@ func New(c Config) *kit.Env {
 		costexplorer.New,
 		course.New,
 		costoptimizationhub.With(c.EC2.Types),
-		dlm.New,
+		dlm.With(regions),
 		ebsdirect.With(c.EC2.Quotas),
 		ec2.With(c.EC2),
 		efs.With(c.EC2),

@@ -185,6 +185,7 @@ func (a *assigner) setSourceSnapshot(v *model.Volume, out *agentpb.Volume) {
 		// Its variables are ignored, because the guest brought its own.
 		own := s.Account == v.Account || slices.Contains(v.Ancestors, s.Volume)
 		own = own && s.ID == v.SnapshotID
+		own = own && s.Original() == "" // the original may belong to another account
 		out.SnapshotVariables = v.Attachment != "" && own && a.isUEFIRoot(v)
 		out.SecureBoot = out.SnapshotVariables && slices.Contains(store.Instances.Get(a.r, v.Instance).Firmware, model.FirmwareSecureBoot)
 		out.SnapshotAt, out.SnapshotRepository = a.snapshotPeerForVolume(v, s), replicaRepository(s)

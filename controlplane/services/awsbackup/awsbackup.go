@@ -86,6 +86,9 @@ func (s *service) register(r *kit.Registry) {
 	wire.Handle(r, spec("StartRestoreJob"), s.startRestore)
 	wire.Handle(r, spec("DescribeRestoreJob"), describeRestore)
 	wire.Handle(r, spec("ListRestoreJobs"), listRestores)
+	wire.Handle(r, spec("StartCopyJob"), s.startCopy)
+	wire.Handle(r, spec("DescribeCopyJob"), describeCopy)
+	wire.Handle(r, spec("ListCopyJobs"), listCopies)
 
 	wire.Handle(r, spec("DescribeRecoveryPoint"), describePoint)
 	wire.Handle(r, spec("GetRecoveryPointRestoreMetadata"), getMetadata)

@@ -23,7 +23,7 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// maxRunning limits the backups that one account runs at once.
+// maxRunning limits the backups that one account runs at once, and separately its copies.
 const maxRunning = 8
 
 const noSafePlace = "This cloud has no place for backups outside the resource's host. " +
@@ -31,7 +31,7 @@ const noSafePlace = "This cloud has no place for backups outside the resource's 
 
 func newJob(o model.Owned, r model.VaultRule, x *resource, now time.Time) *model.VaultJob {
 	return &model.VaultJob{
-		ID: ids.UUID(), Owned: o, State: created, Created: now, KeepDays: r.KeepDays, Tags: r.Tags,
+		ID: ids.UUID(), Owned: o, State: created, Created: now, KeepDays: r.KeepDays, Tags: r.Tags, Copies: r.Copies,
 		StartBy: now.Add(time.Duration(r.StartMinutes) * time.Minute), Patience: time.Duration(r.CompleteMinutes) * time.Minute,
 		Source: model.VaultSource{Vault: vaultARN(o, r.Vault), Resource: x.arn, Type: x.kind, Name: x.tags["Name"], Rule: r.ID},
 	}
@@ -50,7 +50,7 @@ func (s *service) startBackup(c *action.Call, in *api.StartBackupJobInput) (*api
 	}
 
 	if j.State, j.Message = judgeStart(c, j, c.Now()); j.State == running {
-		if err := s.begin(c.Context, c.Tx, j); err != nil {
+		if err := s.beginBackup(c.Context, c.Tx, j); err != nil {
 			return nil, err
 		}
 	}
@@ -58,7 +58,7 @@ func (s *service) startBackup(c *action.Call, in *api.StartBackupJobInput) (*api
 }
 
 func stopBackup(c *action.Call, in *api.StopBackupJobInput) (*api.StopBackupJobResult, error) {
-	j, err := findJob(c, *in.BackupJobId, false)
+	j, err := findJob(c, *in.BackupJobId, model.VaultBackup)
 	if err != nil || !j.Ended.IsZero() {
 		return nil, cmp.Or(err, refused("The job has already ended."))
 	}
@@ -83,9 +83,15 @@ func judgeStart(r store.Reader, j *model.VaultJob, now time.Time) (state, messag
 	}
 }
 
+// unfinishedPoints returns the recovery points that an account's copies, or else its backups, are creating.
+func unfinishedPoints(r store.Reader, account string, copied bool) []*model.RecoveryPoint {
+	all := slices.Collect(store.RecoveryPointsByCreating.All(r, account))
+	return slices.DeleteFunc(all, func(p *model.RecoveryPoint) bool { return p.IsCopy() != copied })
+}
+
 // obstacle returns what a job must wait for before it begins, or "".
 func obstacle(r store.Reader, j *model.VaultJob, x *resource) string {
-	unfinished := slices.Collect(store.RecoveryPointsByCreating.All(r, j.Account))
+	unfinished := unfinishedPoints(r, j.Account, false)
 	if len(unfinished) >= maxRunning || slices.ContainsFunc(unfinished, func(p *model.RecoveryPoint) bool { return p.Source.Resource == x.arn }) {
 		return "Other backups are running."
 	}
@@ -108,11 +114,20 @@ func obstacle(r store.Reader, j *model.VaultJob, x *resource) string {
 	return ""
 }
 
-// begin starts the snapshots of a job with its role's permissions, and stores its recovery point.
-func (s *service) begin(ctx context.Context, tx *store.Tx, j *model.VaultJob) error {
-	c, err := s.env.ActFor(ctx, tx, j.Owned, j.ActsFor, j.Source.Vault)
+// actFor returns the call of a job's role in a region, on behalf of a vault.
+func (s *service) actFor(ctx context.Context, tx *store.Tx, j *model.VaultJob, in model.Owned, vault string) (*action.Call, error) {
+	c, err := s.env.ActFor(ctx, tx, in, j.ActsFor, vault)
 	if err != nil {
-		return refused("The role %s was deleted, or no longer trusts AWS Backup. Restore its trust, or create the selection again.", j.Source.Role)
+		return nil, refused("The role %s was deleted, or no longer trusts AWS Backup. Restore its trust, or create the selection again.", j.Source.Role)
+	}
+	return c, nil
+}
+
+// beginBackup starts the snapshots of a job with its role's permissions, and stores its recovery point.
+func (s *service) beginBackup(ctx context.Context, tx *store.Tx, j *model.VaultJob) error {
+	c, err := s.actFor(ctx, tx, j, j.Owned, j.Source.Vault)
+	if err != nil {
+		return err
 	}
 	x, missing := findResource(c, j.Owned, j.Source.Resource)
 	vault, err := findVault(c, j.Source.Vault)
@@ -234,8 +249,8 @@ func (s *service) captureFileSystem(c *action.Call, p *model.RecoveryPoint, x *r
 	return nil
 }
 
-// judgeBackup returns the state of a job whose snapshots have begun.
-func judgeBackup(r store.Reader, j *model.VaultJob, now time.Time) (state, message string) {
+// judgeSnapshots returns the state of a backup or a copy whose snapshots have begun.
+func judgeSnapshots(r store.Reader, j *model.VaultJob, now time.Time) (state, message string) {
 	p := store.RecoveryPoints.Get(r, j.Point)
 	if p == nil {
 		return failed, "The recovery point was deleted."
@@ -257,10 +272,11 @@ func judgeBackup(r store.Reader, j *model.VaultJob, now time.Time) (state, messa
 		}
 	}
 
+	begun := store.Snapshots.Get(r, p.Snapshots[0]).Created // a copy has the time of its original
 	switch {
 	case message == "":
 		return completed, ""
-	case now.Sub(p.Created) > j.Patience:
+	case now.Sub(begun) > j.Patience:
 		return failed, "The job did not end within its completion window. Its last step was: " + message
 	}
 	return running, message

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -23,6 +24,7 @@ import (
 // The kinds of events.
 var (
 	backupChange  = eventbus.Declare("aws.backup", "Backup Job State Change")
+	copyChange    = eventbus.Declare("aws.backup", "Copy Job State Change")
 	restoreChange = eventbus.Declare("aws.backup", "Restore Job State Change")
 )
 
@@ -43,8 +45,12 @@ const (
 	keptFor       = 30 * 24 * time.Hour
 )
 
+func unfinishedJobs(r store.Reader, o model.Owned) int {
+	return store.VaultJobsByEnded.Count(r, store.Key("no", o.Account, o.Region, ""))
+}
+
 func roomForJob(r store.Reader, o model.Owned) error {
-	if store.VaultJobsByEnded.Count(r, store.Key("no", o.Account, o.Region, "")) >= maxUnfinished {
+	if unfinishedJobs(r, o) >= maxUnfinished {
 		return apierr.New(overLimit, "The account has %d unfinished jobs. Try again when some have ended.", maxUnfinished)
 	}
 	return nil
@@ -67,10 +73,20 @@ func judge(r store.Reader, j *model.VaultJob, now time.Time) (state, message str
 	switch {
 	case j.Restore:
 		return judgeRestore(r, j)
-	case j.State == created:
-		return judgeStart(r, j, now)
+	case j.State != created:
+		return judgeSnapshots(r, j, now)
+	case j.Kind() == model.VaultCopy:
+		return judgeCopyStart(r, j, now)
 	}
-	return judgeBackup(r, j, now)
+	return judgeStart(r, j, now)
+}
+
+// begin begins a backup or a copy that has waited.
+func (s *service) begin(ctx context.Context, tx *store.Tx, j *model.VaultJob) error {
+	if j.Kind() == model.VaultCopy {
+		return s.beginCopy(ctx, tx, j)
+	}
+	return s.beginBackup(ctx, tx, j)
 }
 
 func (s *service) advance(ctx context.Context, db store.DB, seen *model.VaultJob, now time.Time) (time.Duration, error) {
@@ -100,22 +116,31 @@ func (s *service) advance(ctx context.Context, db store.DB, seen *model.VaultJob
 	})
 }
 
-// saveJob stores a job. When a backup ends, it completes or deletes the recovery point.
-func saveJob(tx *store.Tx, j *model.VaultJob) (err error) {
-	if j.State != created && j.State != running {
-		j.Ended, j.ActsFor, j.Tags = tx.Now(), model.Delegation{}, nil
-		switch p := store.RecoveryPoints.Get(tx, j.Point); {
-		case j.Restore || p == nil || !p.Completed.IsZero():
-		case j.State == completed:
-			next := *p
-			next.Completed = tx.Now()
-			err = store.RecoveryPoints.Put(tx, &next)
-		default:
-			err = removePoint(tx, p)
-		}
+// settlePoint completes or deletes the recovery point of a job that has ended.
+func settlePoint(tx *store.Tx, j *model.VaultJob) error {
+	p := store.RecoveryPoints.Get(tx, j.Point)
+	if j.Restore || p == nil || !p.Completed.IsZero() {
+		return nil
 	}
-	if err != nil {
+	if j.State != completed {
+		return removePoint(tx, p)
+	}
+
+	next := *p
+	next.Completed = tx.Now()
+	if err := store.RecoveryPoints.Put(tx, &next); err != nil {
 		return err
+	}
+	return startPlannedCopies(tx, j, &next)
+}
+
+// saveJob stores a job, and announces its new state.
+func saveJob(tx *store.Tx, j *model.VaultJob) error {
+	if j.State != created && j.State != running {
+		if err := settlePoint(tx, j); err != nil {
+			return err
+		}
+		j.Ended, j.ActsFor, j.Tags = tx.Now(), model.Delegation{}, nil
 	}
 
 	if ptr.Val(store.VaultJobs.Get(tx, j.ID)).State != j.State && j.State != created {
@@ -135,28 +160,44 @@ var vaultEvents = map[string][]string{
 	aborted: {"COMPLETED"},
 }
 
-// announce tells EventBridge and the vault's topic about a job's new state.
-func announce(tx *store.Tx, j *model.VaultJob) error {
-	event := backupChange
-	kind, detail := "Backup", map[string]string{"backupJobId": j.ID, "state": j.State, "resourceArn": j.Source.Resource}
-	if j.Restore {
-		event = restoreChange
-		kind, detail = "Restore", map[string]string{"restoreJobId": j.ID, "status": j.State, "createdResourceArn": j.Result}
+// eventOf returns the kind and the details of the event about a job's state.
+func eventOf(j *model.VaultJob) (eventbus.Kind, map[string]string) {
+	s := j.Source
+	detail := map[string]string{"resourceType": s.Type, "statusMessage": j.Message}
+	if j.Kind() == model.VaultCopy {
+		maps.Copy(detail, map[string]string{
+			"copyJobId": j.ID, "state": copyState(j), "resourceArn": s.Resource,
+			"sourceBackupVaultArn": j.Original.Vault, "destinationBackupVaultArn": s.Vault, "destinationRecoveryPointArn": j.Point,
+		})
+		return copyChange, detail
 	}
-	detail["resourceType"], detail["statusMessage"] = j.Source.Type, j.Message
-	detail["backupVaultArn"], detail["backupVaultName"] = j.Source.Vault, *vaultName(j.Source.Vault)
-	err := eventbus.Keep(tx, event.Event(j.Owned, tx.Now(), strings.Fields(j.Point), detail))
 
-	v := ptr.Val(store.Vaults.Get(tx, j.Source.Vault))
-	wanted := func(ending string) bool { return slices.Contains(v.Events, strings.ToUpper(kind)+"_JOB_"+ending) }
-	if err != nil || !slices.ContainsFunc(vaultEvents[j.State], wanted) {
-		return err
+	detail["backupVaultArn"], detail["backupVaultName"] = s.Vault, *vaultName(s.Vault)
+	if j.Restore {
+		maps.Copy(detail, map[string]string{"restoreJobId": j.ID, "status": j.State, "createdResourceArn": j.Result})
+		return restoreChange, detail
 	}
-	return eventbus.Notify(tx, j.Owned, eventbus.Sender{Service: "backup", Source: v.ID}, v.Topic, kind+" job "+j.State, detail)
+	maps.Copy(detail, map[string]string{"backupJobId": j.ID, "state": j.State, "resourceArn": s.Resource})
+	return backupChange, detail
 }
 
-func findJob(c *action.Call, id string, restore bool) (*model.VaultJob, error) {
-	if j := store.VaultJobs.Get(c, id); j != nil && j.Owned == c.Owner() && j.Restore == restore {
+// announce tells EventBridge and the vault's topic about a job's new state. For a copy, that is the original's vault.
+func announce(tx *store.Tx, j *model.VaultJob) error {
+	event, detail := eventOf(j)
+	if err := eventbus.Keep(tx, event.Event(j.Owned, tx.Now(), strings.Fields(cmp.Or(j.Original.Point, j.Point)), detail)); err != nil {
+		return err
+	}
+
+	v := ptr.Val(store.Vaults.Get(tx, cmp.Or(j.Original.Vault, j.Source.Vault)))
+	wanted := func(ending string) bool { return slices.Contains(v.Events, strings.ToUpper(j.Kind())+"_JOB_"+ending) }
+	if !slices.ContainsFunc(vaultEvents[j.State], wanted) {
+		return nil
+	}
+	return eventbus.Notify(tx, j.Owned, eventbus.Sender{Service: "backup", Source: v.ID}, v.Topic, j.Kind()+" job "+j.State, detail)
+}
+
+func findJob(c *action.Call, id, kind string) (*model.VaultJob, error) {
+	if j := store.VaultJobs.Get(c, id); j != nil && j.Owned == c.Owner() && j.Kind() == kind {
 		return new(*j), nil
 	}
 	return nil, notFound("job", id)
@@ -207,7 +248,7 @@ func restoreOf(r store.Reader, j *model.VaultJob) *api.RestoreJobsListMember {
 }
 
 func describeBackup(c *action.Call, in *api.DescribeBackupJobInput) (*api.DescribeBackupJobOutput, error) {
-	j, err := findJob(c, *in.BackupJobId, false)
+	j, err := findJob(c, *in.BackupJobId, model.VaultBackup)
 	if err != nil {
 		return nil, err
 	}
@@ -215,16 +256,17 @@ func describeBackup(c *action.Call, in *api.DescribeBackupJobInput) (*api.Descri
 }
 
 func describeRestore(c *action.Call, in *api.DescribeRestoreJobInput) (*api.DescribeRestoreJobOutput, error) {
-	j, err := findJob(c, *in.RestoreJobId, true)
+	j, err := findJob(c, *in.RestoreJobId, model.VaultRestore)
 	if err != nil {
 		return nil, err
 	}
 	return kit.Alike[api.DescribeRestoreJobOutput](restoreOf(c, j)), nil
 }
 
-func pageOfJobs(c *action.Call, in *api.ListBackupJobsInput, restores bool) ([]*model.VaultJob, *string, error) {
+// pageOfJobs lists the jobs that pass both a request's filters and match.
+func pageOfJobs(c *action.Call, in *api.ListBackupJobsInput, match func(*model.VaultJob) bool) ([]*model.VaultJob, *string, error) {
 	all := slices.DeleteFunc(slices.Collect(store.VaultJobsByOwner.All(c, ownerKey(c.Owner()))), func(j *model.VaultJob) bool {
-		return !(j.Restore == restores && is(in.ByState, j.State) && (is(in.ByAccountId, j.Account) || *in.ByAccountId == "*") &&
+		return !(match(j) && is(in.ByState, j.State) && (is(in.ByAccountId, j.Account) || *in.ByAccountId == "*") &&
 			is(in.ByResourceArn, j.Source.Resource) && is(in.ByResourceType, j.Source.Type) && is(in.ByBackupVaultName, *vaultName(j.Source.Vault)) &&
 			between(in.ByCreatedAfter, j.Created, in.ByCreatedBefore) && between(in.ByCompleteAfter, j.Ended, in.ByCompleteBefore))
 	})
@@ -233,7 +275,7 @@ func pageOfJobs(c *action.Call, in *api.ListBackupJobsInput, restores bool) ([]*
 }
 
 func listBackups(c *action.Call, in *api.ListBackupJobsInput) (*api.ListBackupJobsOutput, error) {
-	rows, next, err := pageOfJobs(c, in, false)
+	rows, next, err := pageOfJobs(c, in, func(j *model.VaultJob) bool { return j.Kind() == model.VaultBackup })
 	list := kit.Map(rows, func(j *model.VaultJob) *api.BackupJob { return backupOf(c, j) })
 	return &api.ListBackupJobsOutput{BackupJobs: list, NextToken: next}, err
 }
@@ -241,7 +283,7 @@ func listBackups(c *action.Call, in *api.ListBackupJobsInput) (*api.ListBackupJo
 func listRestores(c *action.Call, in *api.ListRestoreJobsInput) (*api.ListRestoreJobsOutput, error) {
 	filter := kit.Alike[api.ListBackupJobsInput](in)
 	filter.ByState = in.ByStatus
-	rows, next, err := pageOfJobs(c, filter, true)
+	rows, next, err := pageOfJobs(c, filter, func(j *model.VaultJob) bool { return j.Restore })
 	list := kit.Map(rows, func(j *model.VaultJob) *api.RestoreJobsListMember { return restoreOf(c, j) })
 	return &api.ListRestoreJobsOutput{RestoreJobs: list, NextToken: next}, err
 }
@@ -256,8 +298,15 @@ func findings(_ context.Context, tx *store.Tx) (out []kit.Finding) {
 	failures := map[string]string{}
 	for j := range store.VaultJobs.List(tx) {
 		p := store.VaultPlans.Get(tx, j.Source.Plan)
-		if p != nil && !j.Restore && !j.Created.Before(p.LastRun) && (j.State == failed || j.State == expired) {
+		if p == nil || j.Created.Before(p.LastRun) || (j.State != failed && j.State != expired) {
+			continue
+		}
+
+		switch j.Kind() {
+		case model.VaultBackup:
 			failures[p.ID] = j.Source.Resource + " was not backed up. " + j.Message
+		case model.VaultCopy:
+			failures[p.ID] = cmp.Or(failures[p.ID], "The backup of "+j.Source.Resource+" was not copied. "+j.Message)
 		}
 	}
 

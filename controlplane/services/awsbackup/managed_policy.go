@@ -4,6 +4,9 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit"
 )
 
+// viaStorage ends a statement about KMS keys, so that a role can use them only through EC2 and EFS.
+const viaStorage = `"Resource":"*","Condition":{"StringLike":{"kms:ViaService":["ec2.*.amazonaws.com","elasticfilesystem.*.amazonaws.com"]}}`
+
 var (
 	useKeys  = kit.AllowAll("kms:DescribeKey")
 	passRole = `{"Effect":"Allow","Action":"iam:PassRole","Resource":["arn:aws:iam::*:role/*AwsBackup*","arn:aws:iam::*:role/*AWSBackup*"],` +
@@ -16,7 +19,11 @@ var (
 var managedPolicies = []kit.Policy{
 	{
 		Name: "AWSBackupServiceRolePolicyForBackup", Path: "/service-role/", Description: "Allows AWS Backup to create backups.",
-		Statements: []string{useKeys, kit.AllowAll("ec2:CreateImage", "ec2:CreateSnapshot", "elasticfilesystem:Backup")},
+		Statements: []string{
+			useKeys, kit.AllowAll("ec2:CreateImage", "ec2:CreateSnapshot", "elasticfilesystem:Backup"),
+			kit.AllowAll("backup:CopyFromBackupVault", "backup:CopyIntoBackupVault", "ec2:CopyImage", "ec2:CopySnapshot"),
+			`{"Effect":"Allow","Action":["kms:GenerateDataKeyWithoutPlaintext","kms:ReEncryptFrom","kms:ReEncryptTo"],` + viaStorage + `}`,
+		},
 	},
 	{
 		Name: "AWSBackupServiceRolePolicyForRestores", Path: "/service-role/", Description: "Allows AWS Backup to restore backups.",
@@ -25,7 +32,7 @@ var managedPolicies = []kit.Policy{
 			`{"Effect":"Allow","Action":"ec2:CreateTags","Resource":"*",` +
 				`"Condition":{"StringEquals":{"ec2:CreateAction":["CreateVolume","RunInstances"]}}}`,
 			`{"Effect":"Allow","Action":["kms:CreateGrant","kms:Decrypt","kms:GenerateDataKeyWithoutPlaintext","kms:ReEncryptFrom","kms:ReEncryptTo"],` +
-				`"Resource":"*","Condition":{"StringLike":{"kms:ViaService":["ec2.*.amazonaws.com","elasticfilesystem.*.amazonaws.com"]}}}`,
+				viaStorage + `}`,
 		},
 	},
 	{
@@ -35,6 +42,6 @@ var managedPolicies = []kit.Policy{
 	{
 		Name: "AWSBackupOperatorAccess", Description: "Allows backing up and restoring, but not changing plans or deleting backups.",
 		Statements: []string{listResources, passRole, kit.AllowAll("backup:Describe*", "backup:Get*", "backup:List*",
-			"backup:CreateBackupSelection", "backup:DeleteBackupSelection", "backup:StartBackupJob", "backup:StartRestoreJob")},
+			"backup:CreateBackupSelection", "backup:DeleteBackupSelection", "backup:StartBackupJob", "backup:StartCopyJob", "backup:StartRestoreJob")},
 	},
 }

@@ -62,8 +62,8 @@ func ruleFrom(c *action.Call, in *api.BackupRuleInput) (model.VaultRule, error) 
 	if err = cmp.Or(checkName(*in.RuleName), err); err != nil {
 		return r, err
 	}
-	if len(in.CopyActions) > 0 {
-		return r, invalid("CopyActions are not supported, because all vaults share the same storage. The operator can keep a second copy of it.")
+	if r.Copies, err = copyActionsFrom(c, in.CopyActions, r); err != nil {
+		return r, err
 	}
 
 	r.ID, r.Name = ids.UUID(), *in.RuleName
@@ -147,7 +147,7 @@ func getPlan(c *action.Call, in *api.GetBackupPlanInput) (*api.GetBackupPlanOutp
 		return &api.BackupRule{
 			RuleId: &r.ID, RuleName: &r.Name, TargetBackupVaultName: &r.Vault, ScheduleExpression: &r.Schedule, ScheduleExpressionTimezone: &r.TimeZone,
 			StartWindowMinutes: &r.StartMinutes, CompletionWindowMinutes: &r.CompleteMinutes, Lifecycle: lifecycleOf(r.KeepDays),
-			RecoveryPointTags: r.Tags, EnableContinuousBackup: new(false),
+			RecoveryPointTags: r.Tags, EnableContinuousBackup: new(false), CopyActions: copyActionsOf(r),
 		}
 	})}
 	return out, nil

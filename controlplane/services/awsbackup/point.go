@@ -2,22 +2,18 @@ package awsbackup
 
 import (
 	"cmp"
-	"context"
 	"fmt"
 	"maps"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
-	"github.com/micacloud/mica/controlplane/api/wire"
 	api "github.com/micacloud/mica/controlplane/api/wire/gen/backup"
 	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/compute/envelope"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
@@ -74,7 +70,9 @@ func statusOf(r store.Reader, p *model.RecoveryPoint) (status, message string) {
 			message = "Only the resource's host has the data now."
 		}
 	}
-	return completed, message
+
+	overlap := copies.SnapshotsOverlap(r, p.Snapshots)
+	return completed, strings.TrimSpace(string(overlap) + " " + message)
 }
 
 func pointOf(r store.Reader, p *model.RecoveryPoint) *api.RecoveryPointByBackupVault {
@@ -83,8 +81,9 @@ func pointOf(r store.Reader, p *model.RecoveryPoint) *api.RecoveryPointByBackupV
 	encrypted := !slices.ContainsFunc(p.Snapshots, func(id string) bool { return ptr.Val(store.Snapshots.Get(r, id)).KMSKey == "" })
 	return &api.RecoveryPointByBackupVault{
 		RecoveryPointArn: &p.ID, BackupVaultName: vaultName(s.Vault), BackupVaultArn: &s.Vault, VaultType: new(vaultType), IsParent: new(false),
-		ResourceArn: &s.Resource, ResourceType: &s.Type, ResourceName: ptr.NonZero(s.Name), IamRoleArn: &s.Role, CreatedBy: creatorOf(p.Owned, s),
-		Status: &status, StatusMessage: ptr.NonZero(message), CreationDate: &p.Created, CompletionDate: ptr.NonZero(p.Completed),
+		ResourceArn: &s.Resource, ResourceType: &s.Type, ResourceName: ptr.NonZero(s.Name), IamRoleArn: &s.Role, CreatedBy: creatorOf(ownerOf(s.Resource), s),
+		SourceBackupVaultArn: ptr.NonZero(p.Original.Vault),
+		Status:               &status, StatusMessage: ptr.NonZero(message), CreationDate: &p.Created, CompletionDate: ptr.NonZero(p.Completed),
 		BackupSizeInBytes: new(int64(s.SizeGiB) << 30), EncryptionKeyArn: ptr.NonZero(key), IsEncrypted: &encrypted,
 		Lifecycle: lifecycleOf(p.KeepDays), CalculatedLifecycle: &api.CalculatedLifecycle{DeleteAt: ptr.NonZero(p.Expires())},
 	}
@@ -225,39 +224,4 @@ func removePoint(tx *store.Tx, p *model.RecoveryPoint) error {
 		}
 	}
 	return nil
-}
-
-// isLastGood reports whether all later backups of a resource that still exists have failed or are damaged.
-func isLastGood(r store.Reader, p *model.RecoveryPoint) (failing bool) {
-	if _, err := findResource(r, p.Owned, p.Source.Resource); err != nil || damageOf(r, p) != "" {
-		return false
-	}
-	for later := range store.RecoveryPointsByOwner.All(r, ownerKey(p.Owned)) {
-		if later.Source.Resource == p.Source.Resource && later.Created.After(p.Created) && !later.Completed.IsZero() && damageOf(r, later) == "" {
-			return false
-		}
-	}
-	for j := range store.VaultJobsByOwner.All(r, ownerKey(p.Owned)) {
-		deleted := j.State == completed && store.RecoveryPoints.Get(r, j.Point) == nil
-		recent := r.Now().Sub(j.Created) < keptFor && j.Created.After(p.Created)
-		failing = failing || (!j.Restore && j.Source.Resource == p.Source.Resource && j.Point != p.ID && recent && !deleted)
-	}
-	return failing
-}
-
-// expiryLoop deletes expired recovery points. A suspended account gets no new backups, so it keeps its old ones.
-func (s *service) expiryLoop() reconcile.Loop {
-	return kit.OnSchedule("backup-expiry", store.RecoveryPoints, (*model.RecoveryPoint).Expires,
-		func(ctx context.Context, tx *store.Tx, p model.RecoveryPoint, _ time.Time) error {
-			if store.Accounts.Get(tx, p.Account).Locked() || isLastGood(tx, &p) {
-				return nil
-			}
-
-			c, err := s.env.ActFor(ctx, tx, p.Owned, model.Delegation{}, p.Source.Vault)
-			if err != nil {
-				return err
-			}
-			shown := &api.DeleteRecoveryPointInput{BackupVaultName: vaultName(p.Source.Vault), RecoveryPointArn: &p.ID}
-			return s.env.RunAs(c, "backup:DeleteRecoveryPoint", shown, func() (wire.Output, error) { return nil, removePoint(tx, &p) })
-		})
 }

@@ -1,10 +1,10 @@
 package awsbackup
 
 import (
-	"strconv"
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/monitor/problem"
+	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
@@ -26,6 +26,13 @@ var (
 		Title: "The {name} has failed", Page: "/backup-jobs",
 		Many:       "jobs of AWS Backup have failed",
 		Remedy:     problem.Remedy{Label: "Show jobs", Command: "aws backup list-backup-jobs --by-resource-arn {id}"},
+		QuotesHost: true,
+	})
+	copyJobFailed = problem.Define(problem.Kind{
+		Name: "copy-job-failed", Severity: problem.Warning, Needs: "backup:ListCopyJobs",
+		Title: "The {name} has failed", Page: "/backup-jobs",
+		Many:       "copies of AWS Backup have failed",
+		Remedy:     problem.Remedy{Label: "Show jobs", Command: "aws backup describe-copy-job --copy-job-id {id}"},
 		QuotesHost: true,
 	})
 	restoreJobFailed = problem.Define(problem.Kind{
@@ -57,7 +64,11 @@ func jobProblems(v store.View, scope problem.Scope) []problem.Problem {
 	latest := problem.Latest{}
 	for j := range store.VaultJobsByOwner.Prefix(v, scope.Account) {
 		resource := j.Source.Resource
-		work := store.Key(j.Account, resource, strconv.FormatBool(j.Restore))
+		work := store.Key(j.Account, resource, j.Kind())
+		if j.Kind() == model.VaultCopy { // a copy to one vault does not make up for another
+			work = store.Key(work, j.Source.Vault)
+		}
+
 		name := resource[strings.LastIndex(resource, "/")+1:]
 		switch {
 		case j.State == completed:
@@ -65,6 +76,9 @@ func jobProblems(v store.View, scope problem.Scope) []problem.Problem {
 		case j.State != failed && j.State != expired:
 		case j.Restore:
 			latest.Failed(work, j.Ended, restoreJobFailed.Of(j.Owned, j.ID, "restore of "+name, j.Message))
+		case j.Kind() == model.VaultCopy:
+			what := "copy of the backup of " + name + " to " + *vaultName(j.Source.Vault) + " in " + ownerOf(j.Source.Vault).Region
+			latest.Failed(work, j.Ended, copyJobFailed.Of(j.Owned, j.ID, what, j.Message))
 		default:
 			latest.Failed(work, j.Ended, backupJobFailed.Of(j.Owned, resource, "backup of "+name, j.Message))
 		}

@@ -237,8 +237,13 @@ func (s *service) newRestore(c *action.Call, in *api.StartRestoreJobInput) (*res
 		return nil, err
 	}
 	r := &restore{service: s, point: p, settings: value.Map{}, copyTags: ptr.Val(in.CopySourceTagsToRestoredResource)}
-	r.as, err = s.env.ActFor(c.Context, c.Tx, p.Owned, d, p.Source.Vault)
-	return r, cmp.Or(err, r.merge(p.Metadata), r.merge(in.Metadata))
+	if r.as, err = s.env.ActFor(c.Context, c.Tx, p.Owned, d, p.Source.Vault); err != nil {
+		return nil, err
+	}
+	if err := cmp.Or(r.merge(p.Metadata), r.merge(in.Metadata)); err != nil {
+		return nil, err
+	}
+	return r, r.checkPlace()
 }
 
 func (s *service) startRestore(c *action.Call, in *api.StartRestoreJobInput) (*api.StartRestoreJobOutput, error) {

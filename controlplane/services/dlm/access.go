@@ -6,16 +6,18 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/dlm"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // principal is the service that an execution role must trust.
 const principal = "dlm.amazonaws.com"
 
-// resources returns the policy that a request is about, and the role that it passes.
+// resources returns the policy that a request is about, the role that it passes, and the KMS keys of its copies.
 func resources(c *action.Call, name string, in wire.Input) []wire.Resource {
 	if name == "GetLifecyclePolicies" {
 		return nil
@@ -24,6 +26,19 @@ func resources(c *action.Call, name string, in wire.Input) []wire.Resource {
 	out := []wire.Resource{{ARN: policyARN(c.Owner(), id)}}
 	if role := kit.Member(in, "ExecutionRoleArn"); role != "" {
 		out = append(out, kit.PassRole(role, principal, out[0].ARN))
+	}
+
+	var details *dlm.PolicyDetails
+	switch in := in.(type) {
+	case *dlm.CreateLifecyclePolicyRequest:
+		details = in.PolicyDetails
+	case *dlm.UpdateLifecyclePolicyRequest:
+		details = in.PolicyDetails
+	}
+	for _, s := range ptr.Val(details).Schedules {
+		for _, rule := range s.CrossRegionCopyRules {
+			out = append(out, kit.UseKey(c, ptr.Val(rule.CmkArn), "dlm", "DescribeKey")...)
+		}
 	}
 	return out
 }
@@ -48,7 +63,13 @@ func (r *Runner) actFor(ctx context.Context, tx *store.Tx, p *model.LifecyclePol
 		}
 		d = model.Delegation{Service: principal, Principal: role.ID, Session: "dlm-" + p.ID, Secure: true}
 	}
-	return r.ActFor(ctx, tx, owner, d, policyARN(owner, p.ID))
+
+	// A copy is made in another region, but the role's trust policy knows the policy by its own ARN.
+	home := p.Owned
+	if home.Account == "" {
+		home = owner
+	}
+	return r.ActFor(ctx, tx, owner, d, policyARN(home, p.ID))
 }
 
 // findings lists the policies that cannot use their role, and those from an earlier release whose role would now be refused.

@@ -1,5 +1,5 @@
-// Package dlm implements Data Lifecycle Manager: policies that create snapshots and images on a schedule, and delete
-// old ones. Runner runs the policies through EC2's actions.
+// Package dlm implements Data Lifecycle Manager: policies that create snapshots and images on a schedule, copy them
+// to other regions, and delete old ones. Runner runs the policies through EC2's actions.
 package dlm
 
 import (
@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/dlm"
+	"github.com/micacloud/mica/controlplane/monitor/problem"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/reconcile"
@@ -22,27 +23,34 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// New returns the service.
-func New(env *kit.Env) kit.Service {
-	policies := &Runner{Env: env}
-	return kit.Service{
-		API: dlm.Service, Register: api{env}.register, Taggable: taggable, TagIndex: tagIndex, Findings: policies.findings,
-		Problems: policies.problems,
-		Loops: []reconcile.Loop{{Name: "lifecycle policy", Keys: policies.Keys, Do: policies.Do, Hint: policies.Hint, Interval: time.Minute, Timeout: time.Minute,
-			Account: store.LifecyclePolicies.Account}},
-		Reading: kit.Reading{
-			ReadOnly: []string{"Get*", "List*"},
-		},
+// With returns the constructor of the service. regions are those of the cloud.
+func With(regions []string) func(*kit.Env) kit.Service {
+	return func(env *kit.Env) kit.Service {
+		policies := &Runner{Env: env}
+		return kit.Service{
+			API: dlm.Service, Register: api{env, regions}.register, Taggable: taggable, TagIndex: tagIndex, Findings: policies.findings,
+			Problems: problem.Join(policies.problems, copyProblems),
+			Loops: []reconcile.Loop{{
+				Name: "lifecycle policy", Keys: policies.Keys, Do: policies.Do, Hint: policies.Hint,
+				Interval: time.Minute, Timeout: time.Minute, Account: store.LifecyclePolicies.Account,
+			}},
+			Reading: kit.Reading{
+				ReadOnly: []string{"Get*", "List*"},
+			},
+		}
 	}
 }
 
-type api struct{ *kit.Env }
+type api struct {
+	*kit.Env
+	regions []string
+}
 
 func (a api) register(r *kit.Registry) {
 	spec := func(name string, mutates bool, partial string) wire.Spec {
 		return wire.Spec{Service: "dlm", Name: name, Mutates: mutates, Resource: "policy", Partial: partial}
 	}
-	const without = "no cross-region copies, archiving, fast snapshot restore, scripts or event-based policies"
+	const without = "no archiving, fast snapshot restore, scripts or event-based policies"
 	wire.Handle(r, spec("CreateLifecyclePolicy", true, without), a.createPolicy)
 	wire.Handle(r, spec("GetLifecyclePolicy", false, ""), getPolicy)
 	wire.Handle(r, spec("GetLifecyclePolicies", false, ""), getPolicies)
@@ -81,8 +89,11 @@ func Details(p *model.LifecyclePolicy) (*dlm.PolicyDetails, error) {
 }
 
 // set stores a policy's details, and schedules its first runs.
-func set(c *action.Call, p *model.LifecyclePolicy, d *dlm.PolicyDetails) (err error) {
+func (a api) set(c *action.Call, p *model.LifecyclePolicy, d *dlm.PolicyDetails) (err error) {
 	if err := check(d, p.Default != ""); err != nil {
+		return err
+	}
+	if err := a.checkCopyRules(c, d); err != nil {
 		return err
 	}
 	if p.Details, err = json.Marshal(d); err != nil {
@@ -118,7 +129,8 @@ func (a api) createPolicy(c *action.Call, in *dlm.CreateLifecyclePolicyRequest) 
 	} else if d == nil {
 		return nil, invalid("Specify either PolicyDetails or DefaultPolicy.")
 	}
-	if err := set(c, p, d); err != nil {
+	d = withCopyTargets(d, in.CrossRegionCopyTargets)
+	if err := a.set(c, p, d); err != nil {
 		return nil, err
 	}
 	c.Made = p.ID
@@ -129,6 +141,17 @@ func (a api) createPolicy(c *action.Call, in *dlm.CreateLifecyclePolicyRequest) 
 func simplified(d *dlm.PolicyDetails, create, retain *int64, copyTags, extend *bool, without *dlm.Exclusions) {
 	d.CreateInterval, d.RetainInterval = cmp.Or(create, d.CreateInterval), cmp.Or(retain, d.RetainInterval)
 	d.CopyTags, d.ExtendDeletion, d.Exclusions = cmp.Or(copyTags, d.CopyTags), cmp.Or(extend, d.ExtendDeletion), cmp.Or(without, d.Exclusions)
+}
+
+// withCopyTargets applies the CrossRegionCopyTargets that a request can have outside of its details. An empty list removes them.
+func withCopyTargets(d *dlm.PolicyDetails, targets []*dlm.CrossRegionCopyTarget) *dlm.PolicyDetails {
+	if targets == nil {
+		return d
+	}
+
+	next := *d
+	next.CrossRegionCopyTargets = targets
+	return &next
 }
 
 func state(p *model.LifecyclePolicy) string {
@@ -222,7 +245,8 @@ func (a api) updatePolicy(c *action.Call, in *dlm.UpdateLifecyclePolicyRequest) 
 	} else if in.CreateInterval != nil || in.RetainInterval != nil || in.CopyTags != nil || in.ExtendDeletion != nil || in.Exclusions != nil {
 		return nil, invalid("CreateInterval, RetainInterval, CopyTags, ExtendDeletion and Exclusions apply only to default policies.")
 	}
-	if err := set(c, &next, d); err != nil {
+	d = withCopyTargets(d, in.CrossRegionCopyTargets)
+	if err := a.set(c, &next, d); err != nil {
 		return nil, err
 	}
 	if string(next.Details) == string(p.Details) && p.Enabled {

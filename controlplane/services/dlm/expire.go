@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/dlm"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -24,7 +25,7 @@ type made struct {
 func expired(r store.Reader, p *model.LifecyclePolicy, s schedule, images bool, now time.Time) (out []made) {
 	all := map[string][]made{}
 	note := func(tags model.Tags, m made) {
-		if tags[TagPolicy] == p.ID && tags[TagSchedule] == *s.Name {
+		if tags[TagPolicy] == p.ID && tags[TagSchedule] == *s.Name && tags[TagOriginal] == "" {
 			all[m.of] = append(all[m.of], m)
 		}
 	}
@@ -57,34 +58,82 @@ func expired(r store.Reader, p *model.LifecyclePolicy, s schedule, images bool, 
 
 // expire deletes a policy's snapshots and images that are past their retention. A deletion that fails, for example
 // because the snapshot is in use, is retried the next time.
-func (r *Runner) expire(ctx context.Context, db store.DB, id string, now time.Time) error {
+func (r *Runner) expire(ctx context.Context, db store.DB, p *model.LifecyclePolicy, d *dlm.PolicyDetails, now time.Time) error {
 	v := db.Stale()
-	p := store.LifecyclePolicies.Get(v, id)
-	if p == nil || !p.Enabled {
-		return nil
-	}
-	d, err := Details(p)
-	if err != nil {
-		return err
-	}
+	due := expiredCopies(v, p, d, now)
 	for _, s := range schedules(d) {
 		for _, m := range expired(v, p, s, *d.PolicyType == ofImages, now) {
-			err := db.Update(ctx, store.Meta{Action: "RunLifecyclePolicy", Actor: "control"}, func(tx *store.Tx) (err error) {
-				x := &run{ctx, tx, p, d, s}
-				if *d.PolicyType == ofImages {
-					_, err = call[gen.DeregisterImageResult](r, x, m.Owned, "DeregisterImage", &gen.DeregisterImageRequest{ImageId: &m.id, DeleteAssociatedSnapshots: new(true)})
-				} else {
-					_, err = call[gen.DeleteSnapshotResult](r, x, m.Owned, "DeleteSnapshot", &gen.DeleteSnapshotRequest{SnapshotId: &m.id})
-				}
-				return err
-			})
-			if ctx.Err() != nil {
-				return ctx.Err()
-			}
-			if err != nil {
-				r.Log.Warn("lifecycle policy failed to delete an expired snapshot or image", "policy", id, "what", m.id, "err", err)
-			}
+			due = append(due, product{id: m.id, Owned: m.Owned})
+		}
+	}
+
+	for _, old := range due {
+		err := db.Update(ctx, runMeta, func(tx *store.Tx) error { return r.remove(&run{ctx: ctx, tx: tx, policy: p, d: d}, old) })
+		if ctx.Err() != nil {
+			return ctx.Err()
+		}
+		if err != nil {
+			r.Log.Warn("lifecycle policy failed to delete an expired snapshot or image", "policy", p.ID, "what", old.id, "err", err)
 		}
 	}
 	return nil
+}
+
+// remove deletes a snapshot, or an image with its snapshots.
+func (r *Runner) remove(x *run, old product) error {
+	if *x.d.PolicyType == ofImages {
+		in := &gen.DeregisterImageRequest{ImageId: &old.id, DeleteAssociatedSnapshots: new(true)}
+		_, err := call[gen.DeregisterImageResult](r, x, old.Owned, "DeregisterImage", in)
+		return err
+	}
+
+	_, err := call[gen.DeleteSnapshotResult](r, x, old.Owned, "DeleteSnapshot", &gen.DeleteSnapshotRequest{SnapshotId: &old.id})
+	return err
+}
+
+// expiredCopies returns the copies that are past their retention, and the failed copies that are due for another try.
+//
+// The newest copy of a resource in a region stays until the policy has replaced it. It is needed most when the original's
+// region no longer creates snapshots.
+func expiredCopies(r store.Reader, p *model.LifecyclePolicy, d *dlm.PolicyDetails, now time.Time) (out []product) {
+	copies := slices.DeleteFunc(products(r, p, d), func(x product) bool { return !x.isCopy() })
+
+	// After an outage, older originals are copied later than newer ones.
+	slices.SortStableFunc(copies, func(a, b product) int { return cmp.Compare(b.tags[TagOriginalTime], a.tags[TagOriginalTime]) })
+
+	replaced := map[string]bool{}
+	for _, x := range copies {
+		if x.state == model.SnapshotError && now.Sub(x.created) >= retryCopyAfter {
+			out = append(out, x)
+		}
+		if x.state != model.SnapshotCompleted {
+			continue
+		}
+
+		series := store.Key(x.tags[TagSchedule], x.tags[TagSource], x.Region)
+		isLast := !replaced[series] && awaitsSuccessor(r, d, x)
+		damaged := anySnapshot(r, x, func(s *model.Snapshot) bool { return s.Damage != "" })
+		replaced[series] = replaced[series] || !damaged
+
+		expires, err := time.Parse(time.RFC3339, x.tags[TagExpires])
+		locked := anySnapshot(r, x, func(s *model.Snapshot) bool { return s.ID == x.id && s.Locked(now) })
+		if err == nil && !expires.After(now) && !isLast && !locked {
+			out = append(out, x)
+		}
+	}
+	return out
+}
+
+// awaitsSuccessor reports whether the policy still copies to a copy's region. As with originals, the images of a terminated
+// instance expire, while the last snapshot of a deleted volume stays.
+func awaitsSuccessor(r store.Reader, d *dlm.PolicyDetails, x product) bool {
+	if scheduleNamed(d, x.tags[TagSchedule]).ruleFor(x.Region) == nil {
+		return false
+	}
+	if *d.PolicyType != ofImages {
+		return true
+	}
+
+	i := store.Instances.Get(r, x.tags[TagSource])
+	return i != nil && i.Effective() != model.WantTerminated
 }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"iter"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/wire"
@@ -24,7 +25,7 @@ const (
 	TagPolicy   = "aws:dlm:lifecycle-policy-id"
 	TagSchedule = "aws:dlm:lifecycle-schedule-name"
 	TagManaged  = "dlm:managed"
-	TagSource   = "aws:dlm:source" // on an image, the source instance
+	TagSource   = "aws:dlm:source" // on an image or a copy, the source instance or volume
 )
 
 // Runner runs policies. A policy's progress is stored in its row, in the same transaction as each created resource.
@@ -33,6 +34,8 @@ type Runner struct{ *kit.Env }
 
 // lookEvery is how often a policy checks for expired resources.
 const lookEvery = time.Hour
+
+var runMeta = store.Meta{Action: "RunLifecyclePolicy", Actor: "control"}
 
 // Keys yields the policies that must run.
 func (r *Runner) Keys(v store.View) iter.Seq[string] {
@@ -46,32 +49,37 @@ func (r *Runner) Keys(v store.View) iter.Seq[string] {
 	}
 }
 
-// Hint reports a policy that was written.
+// Hint reports a policy that was written, and the policy of a snapshot or an image that can now be copied.
 func (r *Runner) Hint(_ store.View, w store.Write, hint func(string)) {
 	if _, p, _ := store.LifecyclePolicies.In(w); p != nil {
 		hint(p.ID)
+	}
+	if _, s, _ := store.Snapshots.In(w); s != nil && s.State == model.SnapshotCompleted && s.Tags[TagAwaitedCopies] != "" {
+		hint(s.Tags[TagPolicy])
+	}
+	if _, i, _ := store.Images.In(w); i != nil && i.State == lifecycle.ImageAvailable && i.Tags[TagAwaitedCopies] != "" {
+		hint(i.Tags[TagPolicy])
 	}
 }
 
 // Do runs a policy's due work, and returns when more work is due.
 func (r *Runner) Do(ctx context.Context, db store.DB, id string, now time.Time) (time.Duration, error) {
-	meta := store.Meta{Action: "RunLifecyclePolicy", Actor: "control"}
 	for more := dueNow(db.Stale(), id, now); more; {
 		var failed *targetError
-		err := db.Update(ctx, meta, func(tx *store.Tx) (err error) {
+		err := db.Update(ctx, runMeta, func(tx *store.Tx) (err error) {
 			more, err = r.step(ctx, tx, id, now)
 			return err
 		})
 		if errors.As(err, &failed) { // the step was rolled back; continue with the next target
 			r.Log.Warn("lifecycle policy failed for a target", "policy", id, "target", failed.target, "err", failed.err)
 			more = true
-			err = db.Update(ctx, meta, func(tx *store.Tx) error { return skip(tx, id, failed) })
+			err = db.Update(ctx, runMeta, func(tx *store.Tx) error { return skip(tx, id, failed) })
 		}
 		if err != nil {
 			return 0, err
 		}
 	}
-	if err := r.expire(ctx, db, id, now); err != nil {
+	if err := r.maintain(ctx, db, id, now); err != nil {
 		return 0, err
 	}
 	wait := lookEvery
@@ -83,6 +91,23 @@ func (r *Runner) Do(ctx context.Context, db store.DB, id string, now time.Time) 
 		}
 	}
 	return wait, nil
+}
+
+// maintain copies and deletes what a policy has created. The copies begin first, because their originals may be due to expire.
+func (r *Runner) maintain(ctx context.Context, db store.DB, id string, now time.Time) error {
+	p := store.LifecyclePolicies.Get(db.Stale(), id)
+	if p == nil || !p.Enabled {
+		return nil
+	}
+	d, err := Details(p)
+	if err != nil {
+		return err
+	}
+
+	if err := r.copyToRegions(ctx, db, p, d, now); err != nil {
+		return err
+	}
+	return r.expire(ctx, db, p, d, now)
 }
 
 func dueNow(r store.Reader, id string, now time.Time) bool {
@@ -313,20 +338,37 @@ func (r *Runner) finish(x *run, of model.Owned, snapshot string) error {
 	return nil
 }
 
-// mark gives a created resource the tags by which the policy finds it later.
+// mark gives a created resource the tags by which the policy finds it later. source is the instance of an image.
 func (x *run) mark(id, source string) error {
-	with := func(tags model.Tags) model.Tags {
-		tags = tags.Clone()
-		tags[TagPolicy], tags[TagSchedule], tags[TagManaged] = x.policy.ID, *x.s.Name, "true"
-		return tags
-	}
-	if s := store.Snapshots.Get(x.tx, id); s != nil {
+	return x.editTags(id, func(tags model.Tags) {
+		x.markAsOwn(tags)
+		if source != "" {
+			tags[TagSource] = source
+		}
+		if rules := x.s.CrossRegionCopyRules; len(rules) > 0 {
+			tags[TagAwaitedCopies] = strings.Join(kit.Map(rules, regionOf), " ")
+		}
+	})
+}
+
+func (x *run) markAsOwn(tags model.Tags) {
+	tags[TagPolicy], tags[TagSchedule], tags[TagManaged] = x.policy.ID, *x.s.Name, "true"
+}
+
+// editTags changes the tags of a snapshot or an image, unless it was deleted.
+func (x *run) editTags(id string, edit func(model.Tags)) error {
+	if s := store.Snapshots.Get(x.tx, id); s != nil && s.State != model.SnapshotDeleted {
 		next := *s
-		next.Tags = with(s.Tags)
+		next.Tags = s.Tags.Clone()
+		edit(next.Tags)
 		return store.Snapshots.Put(x.tx, &next)
 	}
-	next := *store.Images.Get(x.tx, id)
-	next.Tags = with(next.Tags)
-	next.Tags[TagSource] = source
-	return store.Images.Put(x.tx, &next)
+
+	if i := store.Images.Get(x.tx, id); i != nil {
+		next := *i
+		next.Tags = i.Tags.Clone()
+		edit(next.Tags)
+		return store.Images.Put(x.tx, &next)
+	}
+	return nil
 }

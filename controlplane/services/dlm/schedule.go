@@ -41,8 +41,8 @@ func check(d *dlm.PolicyDetails, simple bool) error {
 			return invalid("For a default policy, CreateInterval must be 1 to 7 days, and RetainInterval must be 2 to 14 days and " +
 				"greater than CreateInterval.")
 		}
-		if len(d.Schedules)+len(d.TargetTags) > 0 || d.CrossRegionCopyTargets != nil {
-			return invalid("A default policy cannot have Schedules, TargetTags or CrossRegionCopyTargets.")
+		if len(d.Schedules)+len(d.TargetTags) > 0 {
+			return invalid("A default policy cannot have Schedules or TargetTags.")
 		}
 		d.CreateInterval, d.RetainInterval = &create, &retain
 		return nil
@@ -81,8 +81,8 @@ func checkSchedule(s *dlm.Schedule, on string) error {
 		return invalid("The schedule '%s' requires a CreateRule.", *s.Name)
 	case s.RetainRule == nil:
 		return invalid("The schedule '%s' requires a RetainRule.", *s.Name)
-	case len(s.CrossRegionCopyRules) > 0 || s.FastRestoreRule != nil || s.ArchiveRule != nil || s.DeprecateRule != nil || len(s.CreateRule.Scripts) > 0 || (ptr.Val(s.CreateRule.Location) != "" && *s.CreateRule.Location != "CLOUD"):
-		return invalid("Invalid schedule '%s': CrossRegionCopyRules, FastRestoreRule, ArchiveRule, DeprecateRule, Scripts and locations other "+
+	case s.FastRestoreRule != nil || s.ArchiveRule != nil || s.DeprecateRule != nil || len(s.CreateRule.Scripts) > 0 || (ptr.Val(s.CreateRule.Location) != "" && *s.CreateRule.Location != "CLOUD"):
+		return invalid("Invalid schedule '%s': FastRestoreRule, ArchiveRule, DeprecateRule, Scripts and locations other "+
 			"than CLOUD are not supported.", *s.Name)
 	case len(s.VariableTags) > 0 && on != "INSTANCE":
 		return invalid("Invalid schedule '%s': VariableTags apply only to policies that target instances.", *s.Name)
@@ -143,7 +143,19 @@ func schedules(d *dlm.PolicyDetails) []schedule {
 	return []schedule{{days: int(ptr.Or(d.CreateInterval, defaultCreate)), Schedule: &dlm.Schedule{
 		Name: new("Default"), CopyTags: d.CopyTags, CreateRule: &dlm.CreateRule{Interval: new(int64(24)), IntervalUnit: new("HOURS")},
 		RetainRule: &dlm.RetainRule{Interval: new(ptr.Or(d.RetainInterval, defaultRetain)), IntervalUnit: new("DAYS")},
+
+		CrossRegionCopyRules: defaultCopyRules(d),
 	}}}
+}
+
+// scheduleNamed returns one of a policy's schedules. A schedule that was removed or renamed is empty.
+func scheduleNamed(d *dlm.PolicyDetails, name string) schedule {
+	for _, s := range schedules(d) {
+		if *s.Name == name {
+			return s
+		}
+	}
+	return schedule{Schedule: &dlm.Schedule{Name: &name}}
 }
 
 // due returns the time of the schedule's next run.
@@ -170,18 +182,24 @@ func Begin(d *dlm.PolicyDetails, now time.Time) ([]model.PolicyRun, error) {
 // expires returns when a resource that the schedule created expires. ok is false if retention is by count instead of
 // age.
 func (s schedule) expires(made time.Time) (at time.Time, ok bool) {
-	n := int(ptr.Val(s.RetainRule.Interval))
-	switch ptr.Val(s.RetainRule.IntervalUnit) {
-	case "DAYS":
-		return made.AddDate(0, 0, n), true
-	case "WEEKS":
-		return made.AddDate(0, 0, 7*n), true
-	case "MONTHS":
-		return made.AddDate(0, n, 0), true
-	case "YEARS":
-		return made.AddDate(n, 0, 0), true
+	if s.RetainRule.IntervalUnit == nil {
+		return time.Time{}, false
 	}
-	return time.Time{}, false
+	return after(made, ptr.Val(s.RetainRule.Interval), *s.RetainRule.IntervalUnit), true
+}
+
+// after returns the end of a retention.
+func after(start time.Time, interval int64, unit string) time.Time {
+	n := int(interval)
+	switch unit {
+	case "WEEKS":
+		return start.AddDate(0, 0, 7*n)
+	case "MONTHS":
+		return start.AddDate(0, n, 0)
+	case "YEARS":
+		return start.AddDate(n, 0, 0)
+	}
+	return start.AddDate(0, 0, n)
 }
 
 // tagsFor returns the tags that a schedule gives to the resources it creates.

@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/publisher"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
@@ -223,8 +224,8 @@ var imageFilters = wire.FilterTable[*imageRow]{
 		"source-instance-id":                         func(i *imageRow) []string { return resource.StringValue(i.OfInstance) },
 		"sriov-net-support":                          resource.NoValue[*imageRow],
 		"state":                                      func(i *imageRow) []string { return resource.StringValue(i.State) },
-		"state-reason-code":                          resource.NoValue[*imageRow],
-		"state-reason-message":                       resource.NoValue[*imageRow],
+		"state-reason-code":                          func(i *imageRow) []string { return resource.StringValue(i.reasonCode()) },
+		"state-reason-message":                       func(i *imageRow) []string { return resource.StringValue(string(i.overlap)) },
 		"tpm-support":                                func(i *imageRow) []string { return resource.StringValue(i.TPM) },
 		"virtualization-type":                        func(*imageRow) []string { return resource.StringValue("hvm") },
 	},
@@ -235,9 +236,10 @@ var imageFilters = wire.FilterTable[*imageRow]{
 type imageRow struct {
 	*model.Image
 	account string
-	allowed *bool // by the account's criteria; nil without any
+	allowed *bool          // by the account's criteria; nil without any
+	overlap copies.Overlap // only the owner sees it
 
-	derived model.Tags // the login user and the requirements, which only Mica's own clients see as tags
+	derived model.Tags // settings such as the login user, which only Mica's own clients see as tags
 
 	// These are set in a row that shows the image under a publisher's name.
 	publisher  string // the publisher's account ID
@@ -260,11 +262,28 @@ func (i *imageRow) tags() model.Tags {
 	return out
 }
 
+// reasonCode returns the code of the image's StateReason, or "".
+func (i *imageRow) reasonCode() string {
+	if i.overlap == "" {
+		return ""
+	}
+	return model.ReasonSharedStorage
+}
+
 // imagesOf yields the images that a caller may see.
 func imagesOf(c *action.Call) iter.Seq[*imageRow] {
 	return func(yield func(*imageRow) bool) {
 		for i := range store.Images.List(c.Tx) {
-			if imageVisible(c, i) && i.State != imageDeregistered && (i.State == imageAvailable || i.Account == c.Account) && !yield(&imageRow{Image: asShown(c, i), account: c.Account, allowed: imageAllowed(c, i)}) {
+			own := i.Account == c.Account
+			if !imageVisible(c, i) || i.State == imageDeregistered || (i.State != imageAvailable && !own) {
+				continue
+			}
+
+			row := &imageRow{Image: asShown(c, i), account: c.Account, allowed: imageAllowed(c, i)}
+			if own {
+				row.overlap = copies.ImageOverlap(c, i)
+			}
+			if !yield(row) {
 				return
 			}
 		}
@@ -383,6 +402,9 @@ func toImage(i *imageRow) *gen.Image {
 	out.ImageOwnerAlias = ptr.NonZero(publisher.OwnerAlias(i.publisher))
 	out.TpmSupport = ptr.NonZero(i.TPM)
 	out.ImdsSupport = ptr.NonZero(i.IMDSSupport)
+	if i.overlap != "" {
+		out.StateReason = &gen.StateReason{Code: new(i.reasonCode()), Message: new(string(i.overlap))}
+	}
 	return out
 }
 

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/kit"
@@ -270,7 +271,18 @@ func (a *API) describeSnapshots(c *action.Call, in *gen.DescribeSnapshotsRequest
 	})
 	size := ptr.NonZero(ptr.Val(in.MaxResults)) // the EBS CSI driver sends 0 for no limit
 	rows, next, err := l.Page(c, in.SnapshotIds, in.Filters, size, in.NextToken)
-	return &gen.DescribeSnapshotsResult{Snapshots: kit.Map(rows, toSnapshot), NextToken: next}, err
+	list := kit.Map(rows, func(s *model.Snapshot) *gen.Snapshot { return describedSnapshot(c, s) })
+	return &gen.DescribeSnapshotsResult{Snapshots: list, NextToken: next}, err
+}
+
+// describedSnapshot also tells the owner of a copy if that copy adds no protection. EC2 has no member for this, and
+// clients treat a StateMessage as an error only in the state error.
+func describedSnapshot(c *action.Call, s *model.Snapshot) *gen.Snapshot {
+	out := toSnapshot(s)
+	if out.StateMessage == nil && s.Account == c.Account {
+		out.StateMessage = ptr.NonZero(string(copies.SnapshotOverlap(c, s)))
+	}
+	return out
 }
 
 func toSnapshot(s *model.Snapshot) *gen.Snapshot {

@@ -36,6 +36,8 @@ type Snapshot struct {
 	// Source is the snapshot in another line that this snapshot was copied from. It is empty if this snapshot is not a
 	// copy, or if the copy shares its source's blocks.
 	Source string
+	// OfRegion is the region of the snapshot that this one was copied from.
+	OfRegion string `since:"26,optional"`
 	// Moment is equal for snapshots of one instance that are taken at the same point in time. It is empty for a single
 	// snapshot.
 	Moment string

@@ -44,6 +44,14 @@ type VaultRule struct {
 	KeepDays                      int64 // zero is forever
 	Tags                          Tags  // for its recovery points
 	Due                           time.Time
+	Copies                        []VaultCopyAction `since:"26"`
+}
+
+// VaultCopyAction copies a recovery point into another vault of its account.
+type VaultCopyAction struct {
+	Vault string // its ARN
+	// KeepDays is the request's DeleteAfterDays: -1 is forever, and zero is the retention of the original.
+	KeepDays int64
 }
 
 // VaultSelection assigns resources to a plan.
@@ -65,7 +73,12 @@ type VaultSource struct {
 	SizeGiB               int
 }
 
-// VaultJob creates a recovery point, or restores one.
+// VaultOriginal names the recovery point that a job copies, or that a recovery point is a copy of.
+type VaultOriginal struct {
+	Point, Vault string // ARNs
+}
+
+// VaultJob creates, copies or restores a recovery point.
 type VaultJob struct {
 	ID string
 	Owned
@@ -76,7 +89,15 @@ type VaultJob struct {
 	// Volumes are the new volumes of a restore.
 	Volumes []string
 
-	// These fields are for the recovery point that a backup will create.
+	// Original is set for a copy. The job is in the original's region, while Source.Vault and Point are the destination.
+	// Like the other optional fields, it is dropped when the cloud is restored to a backup of an older schema.
+	Original VaultOriginal `since:"26,optional" json:",omitzero"`
+	// BackupJob is the backup whose plan has asked for this copy.
+	BackupJob string `since:"26,optional"`
+	// Copies begin when this backup has completed.
+	Copies []VaultCopyAction `since:"26,optional"`
+
+	// These fields are for the recovery point that a backup or a copy will create.
 	ActsFor  Delegation
 	KeepDays int64
 	Tags     Tags
@@ -85,6 +106,24 @@ type VaultJob struct {
 
 	State, Message string
 	Created, Ended time.Time
+}
+
+// The kinds of VaultJob.
+const (
+	VaultBackup  = "Backup"
+	VaultCopy    = "Copy"
+	VaultRestore = "Restore"
+)
+
+// Kind returns VaultBackup, VaultCopy or VaultRestore.
+func (j *VaultJob) Kind() string {
+	switch {
+	case j.Restore:
+		return VaultRestore
+	case j.Original.Point != "":
+		return VaultCopy
+	}
+	return VaultBackup
 }
 
 // RecoveryPoint is a backup of one resource: an image with its snapshots, or one snapshot.
@@ -101,9 +140,14 @@ type RecoveryPoint struct {
 	Metadata         map[string]string
 	Tags, SourceTags Tags
 	KeepDays         int64
+	// Original is set for a copy, which also has its original's Host and Created.
+	Original VaultOriginal `since:"26,optional" json:",omitzero"`
 
 	Created, Completed time.Time
 }
+
+// IsCopy reports whether a copy job has created the recovery point.
+func (p *RecoveryPoint) IsCopy() bool { return p.Original.Point != "" }
 
 // Expires returns when a completed recovery point is deleted, or the zero time.
 func (p *RecoveryPoint) Expires() time.Time {

@@ -15,7 +15,7 @@ import (
 // TestTerraformConfigurations applies each configuration in testdata/configurations, expects an empty plan, and destroys it.
 // A configuration checks its results with postconditions. It gets the variable image, and the files web.pem and ca.pem with a
 // certificate and its key. Each line of its optional file operator.txt is a mica command that runs first, with DISK standing for
-// the path of a disk image.
+// the path of a disk image. Likewise, aws.txt has commands of the AWS CLI, and flags.txt has flags for `mica up`.
 //
 //testrun:takes 5m
 func TestTerraformConfigurations(t *testing.T) {
@@ -28,7 +28,8 @@ func TestTerraformConfigurations(t *testing.T) {
 	for _, entry := range entries {
 		t.Run(entry.Name(), func(t *testing.T) {
 			t.Parallel() // the provider mostly waits
-			m := Start(t, Options{Sim: true, Flags: []string{"--sim-hosts", "6", "--throttle=false"}})
+			flags, _ := os.ReadFile(filepath.Join("testdata/configurations", entry.Name(), "flags.txt"))
+			m := Start(t, Options{Sim: true, Flags: append(strings.Fields(string(flags)), "--sim-hosts", "6", "--throttle=false")})
 			dir := t.TempDir()
 			require.NoError(t, os.CopyFS(dir, os.DirFS(filepath.Join("testdata/configurations", entry.Name()))))
 			require.NoError(t, os.WriteFile(filepath.Join(dir, "web.pem"), testkit.Certificate(t, "web.test"), 0o600))
@@ -41,6 +42,10 @@ func TestTerraformConfigurations(t *testing.T) {
 			commands, _ := os.ReadFile(filepath.Join(dir, "operator.txt"))
 			for line := range strings.Lines(string(commands)) {
 				m.CLI(strings.Fields(strings.ReplaceAll(line, "DISK", guestimg.Tiny(t)))...)
+			}
+			commands, _ = os.ReadFile(filepath.Join(dir, "aws.txt"))
+			for line := range strings.Lines(string(commands)) {
+				m.MustAWS(nil, strings.Fields(line)...)
 			}
 			none := filepath.Join(dir, "none")
 			tf := testkit.NewTerraform(t, dir, append(os.Environ(), "AWS_ACCESS_KEY_ID="+AccessKey, "AWS_SECRET_ACCESS_KEY="+SecretKey,

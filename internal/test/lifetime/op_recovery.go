@@ -73,7 +73,7 @@ func (o *Owner) restorePoint(point string) (id string, ok bool) {
 }
 
 func (o *Owner) deletePoint(point string) {
-	_, err := client.Do(o.ctx, o.api, &api.DeleteRecoveryPointInput{BackupVaultName: new(backupVault), RecoveryPointArn: &point})
+	_, err := client.Do(o.ctx, o.api, &api.DeleteRecoveryPointInput{BackupVaultName: new(o.vaultOf(point)), RecoveryPointArn: &point})
 	o.must(err)
 }
 

@@ -100,6 +100,7 @@ func init() { // the functions refer to the table
 		"restore": {args: "INSTANCE", weight: 6, do: (*Owner).restore},
 
 		"recovery-point": {args: "INSTANCE NEW-SNAPSHOT", weight: 6, do: (*Owner).recoveryPoint},
+		"copy-point":     {args: "SNAPSHOT NEW-SNAPSHOT", weight: 6, do: (*Owner).copyPoint},
 		"recover-volume": {args: "VOLUME NEW-VOLUME", weight: 2, calm: true, do: (*Owner).recoverVolume},
 		"recover-files":  {weight: 2, calm: true, do: (*Owner).recoverFiles},
 

@@ -58,11 +58,11 @@ func (c *Cloud) readBack(damage string) {
 }
 
 // want checks the text at a path of a response, and returns the response.
-func (c *Cloud) want(name string, request Map, path, want string) Map {
-	c.t.Helper()
+func (c *Caller) want(name string, request Map, path, want string) Map {
+	c.cloud.t.Helper()
 	got := c.Do(name, request)
 	if got.Text(path) != want {
-		c.t.Errorf("%s: want %s = %s, got %s", name, path, want, value.JSON(got))
+		c.cloud.t.Errorf("%s: want %s = %s, got %s", name, path, want, value.JSON(got))
 	}
 	return got
 }

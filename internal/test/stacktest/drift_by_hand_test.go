@@ -48,7 +48,7 @@ func TestEveryChangeByHandIsDrift(t *testing.T) {
 			for _, c := range cases {
 				if c.Type == name {
 					maps.Copy(excused, c.NotDrift)
-					Run(t, func(t *testing.T, cloud *Cloud) { (&caseRun{providerCase: c, t: t, cloud: cloud}).changeByHand(seen) })
+					Run(t, func(t *testing.T, cloud *Cloud) { (&caseRun{providerCase: c, t: t, cloud: cloud}).changeByHand(seen) }, c.configure)
 				}
 			}
 

@@ -31,8 +31,12 @@ func (c *Cloud) addHosts(tx *store.Tx) (err error) {
 }
 
 func (c *Cloud) addHost(tx *store.Tx, id, zone, arch string) error {
+	return c.addHostIn(tx, id, c.Identity.Region, zone, arch)
+}
+
+func (c *Cloud) addHostIn(tx *store.Tx, id, region, zone, arch string) error {
 	return errors.Join(store.Hosts.Put(tx, &model.Host{
-		ID: id, Name: id, Region: c.Identity.Region, Zone: zone, Arch: arch, VCPUs: 256, MemoryMiB: 1 << 20, Disks: 26,
+		ID: id, Name: id, Region: region, Zone: zone, Arch: arch, VCPUs: 256, MemoryMiB: 1 << 20, Disks: 26,
 		Up: true, UpChanged: tx.Now(), Repository: "repository", Transfers: true, Features: hostFeatures,
 		Firmware: []string{model.FirmwareUEFI},
 	}), lifecycle.UpdateIndex(tx, c.config.EC2.Placement, id))

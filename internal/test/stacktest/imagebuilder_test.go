@@ -17,11 +17,9 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-const otherRegion = "eu-west-1"
-
 // scriptedGuests makes every guest answer Run Command. A script fails if it contains "exit 1".
 func scriptedGuests(config *services.Config) {
-	config.EC2.Regions = append(config.EC2.Regions, newRegion(otherRegion))
+	withOtherRegion(config)
 	config.Command = func(_ context.Context, _ string, c *agentpb.Command) (*agentpb.Reply, error) {
 		script, answer := string(c.GetGuestExec().GetScript()), "exited 0\n.\n.\n.\n"
 		if script == guest.PlatformScript {

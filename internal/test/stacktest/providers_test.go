@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/services/kit/provider"
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -20,7 +21,7 @@ func TestProviders(t *testing.T) {
 	for _, c := range readCases(t) {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
-			Run(t, func(t *testing.T, cloud *Cloud) { (&caseRun{providerCase: c, t: t, cloud: cloud}).run() })
+			Run(t, func(t *testing.T, cloud *Cloud) { (&caseRun{providerCase: c, t: t, cloud: cloud}).run() }, c.configure)
 		})
 	}
 }
@@ -37,6 +38,13 @@ type caseRun struct {
 	user  *Caller
 	stack Stack
 	step  string // for messages
+}
+
+// configure adds a second region for the types that copy to one.
+func (c providerCase) configure(config *services.Config) {
+	if strings.HasPrefix(c.Type, "AWS::DLM::") {
+		withOtherRegion(config)
+	}
 }
 
 // prepare creates what the case needs besides its stack.

@@ -10,21 +10,22 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/cmd/mica/cli"
+	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // allImages returns every account's images to the operator, and otherwise the images that the caller can see.
-func allImages(cmd *cobra.Command) ([]*model.Image, error) {
-	return cli.GetOrOwn(cmd, "/v1/images", func(api *cli.API) ([]*model.Image, error) {
+func allImages(cmd *cobra.Command) ([]adminapi.ListedImage, error) {
+	return cli.GetOrOwn(cmd, "/v1/images", func(api *cli.API) ([]adminapi.ListedImage, error) {
 		found, err := api.Images(cmd.Context(), &gen.DescribeImagesRequest{})
-		return cli.Map(found, func(i *gen.Image) *model.Image { return asRow(i, api.Region) }), err
+		return cli.Map(found, func(i *gen.Image) adminapi.ListedImage { return asRow(i, api.Region) }), err
 	})
 }
 
 // asRow fills in the part of a stored image that the API describes.
-func asRow(i *gen.Image, region string) *model.Image {
+func asRow(i *gen.Image, region string) adminapi.ListedImage {
 	row := &model.Image{
 		ID: *i.ImageId, Name: ptr.Val(i.Name), Description: ptr.Val(i.Description), Arch: ptr.Val(i.Architecture), State: *i.State,
 		RootDevice: ptr.Val(i.RootDeviceName), Platform: ptr.Val(i.Platform), BootMode: ptr.Val(i.BootMode), Public: ptr.Val(i.Public),
@@ -35,7 +36,12 @@ func asRow(i *gen.Image, region string) *model.Image {
 	for _, tag := range i.Tags {
 		row.Tags[*tag.Key] = ptr.Val(tag.Value)
 	}
-	return row
+
+	listed := adminapi.ListedImage{Image: row}
+	if reason := ptr.Val(i.StateReason); ptr.Val(reason.Code) == model.ReasonSharedStorage {
+		listed.Overlap = ptr.Val(reason.Message)
+	}
+	return listed
 }
 
 // ListCommand returns `mica image list`.
@@ -45,21 +51,28 @@ func ListCommand() *cobra.Command {
 		Long: "List the images that you can launch. The operator gets the images of all accounts, with their sizes and digests.",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			all, err := allImages(cmd)
-			return cli.Result(cmd, all, err, func() { printImages(cmd, all) })
+			return cli.Result(cmd, all, err, func() {
+				printImages(cmd, all)
+				for _, i := range all {
+					if i.Overlap != "" {
+						cmd.PrintErrf("%s: %s\n", i.ID, cli.Printable(i.Overlap))
+					}
+				}
+			})
 		},
 	})
 }
 
-func printImages(cmd *cobra.Command, all []*model.Image) {
-	if !cli.UsesSocket(cmd) && !slices.ContainsFunc(all, func(i *model.Image) bool { return i.Digest != "" }) {
-		cli.Table(cmd, all, cli.Row{"image", "name", "region", "arch", "state", "owner"}, func(i *model.Image) cli.Row {
+func printImages(cmd *cobra.Command, all []adminapi.ListedImage) {
+	if !cli.UsesSocket(cmd) && !slices.ContainsFunc(all, func(i adminapi.ListedImage) bool { return i.Digest != "" }) {
+		cli.Table(cmd, all, cli.Row{"image", "name", "region", "arch", "state", "owner"}, func(i adminapi.ListedImage) cli.Row {
 			return cli.Row{i.ID, cli.Printable(i.Name), i.Region, i.Arch, i.State, i.Account}
 		})
 		return
 	}
 
 	mib := func(bytes int64) string { return fmt.Sprintf("%d MiB", bytes>>20) }
-	cli.Table(cmd, all, cli.Row{"image", "name", "region", "arch", "state", "size", "disk", "digest"}, func(i *model.Image) cli.Row {
+	cli.Table(cmd, all, cli.Row{"image", "name", "region", "arch", "state", "size", "disk", "digest"}, func(i adminapi.ListedImage) cli.Row {
 		return cli.Row{i.ID, cli.Printable(i.Name), i.Region, i.Arch, i.State, mib(i.SizeBytes), mib(i.VirtualBytes), i.Digest[:min(12, len(i.Digest))]}
 	})
 }
@@ -79,6 +92,7 @@ type shownImage struct {
 	ISO         bool       `json:"iso"`
 	Created     time.Time  `json:"created"`
 	Tags        model.Tags `json:"tags,omitempty"`
+	Warning     string     `json:"warning,omitempty"`
 }
 
 // ShowCommand returns `mica image show`.
@@ -91,15 +105,18 @@ func ShowCommand() *cobra.Command {
 				return err
 			}
 			region := cli.String(cmd, "region")
-			all = slices.DeleteFunc(all, func(i *model.Image) bool { return i.State == "deregistered" || (region != "" && i.Region != region) })
+			all = slices.DeleteFunc(all, func(i adminapi.ListedImage) bool {
+				return i.State == "deregistered" || (region != "" && i.Region != region)
+			})
 
-			i, err := cli.Pick(all, dashed(args[0]), "image", "mica image list", func(i *model.Image) []string { return []string{i.ID, dashed(i.Name)} })
+			i, err := cli.Pick(all, dashed(args[0]), "image", "mica image list", func(i adminapi.ListedImage) []string { return []string{i.ID, dashed(i.Name)} })
 			if err != nil {
 				return err
 			}
 			return cli.Fields(cmd, shownImage{
 				Name: i.Name, ID: i.ID, State: i.State, Description: i.Description, Owner: i.Account, Public: i.Public, Region: i.Region,
 				Arch: i.Arch, BootMode: i.BootMode, Platform: cmp.Or(i.Platform, "linux"), ISO: i.ISO, Created: i.Created, Tags: i.Tags,
+				Warning: i.Overlap,
 			}, nil)
 		},
 	})

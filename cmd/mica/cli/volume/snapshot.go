@@ -133,6 +133,11 @@ func listSnapshots(cmd *cobra.Command, api *cli.API, args []string) error {
 		cli.Table(cmd, all, cli.Row{"name", "state", "size", "volume", "created", "id"}, func(s listedSnapshot) cli.Row {
 			return cli.Row{cli.Printable(s.Name), s.State, fmt.Sprint(s.GiB, " GiB"), s.Volume, cli.UTC(s.Created), s.ID}
 		})
+		for _, s := range all {
+			if s.State == "completed" && s.Reason != "" { // a copy says if it adds no protection
+				cmd.PrintErrf("%s: %s\n", s.ID, cli.Printable(s.Reason))
+			}
+		}
 	})
 }
 

@@ -407,6 +407,20 @@ func (v *DescribeBackupVaultInput) DecodeQuery(d *query.Decoder, n *query.Node) 
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *DescribeCopyJobInput) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "copyJobId":
+			v.CopyJobId = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.CopyJobId != nil, n, "copyJobId")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *DescribeProtectedResourceInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -658,6 +672,46 @@ func (v *ListBackupVaultsInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *ListCopyJobsInput) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "nextToken":
+			v.NextToken = d.Text(k)
+		case "maxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 1, 1000)
+		case "resourceArn":
+			v.ByResourceArn = d.Text(k)
+		case "state":
+			v.ByState = d.Enum(k, valuesCopyJobState)
+		case "createdBefore":
+			v.ByCreatedBefore = d.Time(k)
+		case "createdAfter":
+			v.ByCreatedAfter = d.Time(k)
+		case "resourceType":
+			v.ByResourceType = d.Text(k)
+		case "destinationVaultArn":
+			v.ByDestinationVaultArn = d.Text(k)
+		case "accountId":
+			v.ByAccountId = d.Text(k)
+		case "completeBefore":
+			v.ByCompleteBefore = d.Time(k)
+		case "completeAfter":
+			v.ByCompleteAfter = d.Time(k)
+		case "parentJobId":
+			d.Refuse(k)
+		case "messageCategory":
+			d.Refuse(k)
+		case "sourceRecoveryPointArn":
+			v.BySourceRecoveryPointArn = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *ListProtectedResourcesInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -869,6 +923,35 @@ func (v *StartBackupJobInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *StartCopyJobInput) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "RecoveryPointArn":
+			v.RecoveryPointArn = d.Text(k)
+		case "SourceBackupVaultName":
+			v.SourceBackupVaultName = d.Text(k)
+		case "DestinationBackupVaultArn":
+			v.DestinationBackupVaultArn = d.Text(k)
+		case "IamRoleArn":
+			v.IamRoleArn = d.Text(k)
+		case "IdempotencyToken":
+			v.IdempotencyToken = d.Text(k)
+		case "Lifecycle":
+			if e := new(Lifecycle); d.Given(e, k) {
+				v.Lifecycle = e
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.RecoveryPointArn != nil, n, "RecoveryPointArn")
+	d.Require(v.SourceBackupVaultName != nil, n, "SourceBackupVaultName")
+	d.Require(v.DestinationBackupVaultArn != nil, n, "DestinationBackupVaultArn")
+	d.Require(v.IamRoleArn != nil, n, "IamRoleArn")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *StartRestoreJobInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -1002,6 +1085,8 @@ var valuesBackupVaultEvent = []string{"BACKUP_JOB_STARTED", "BACKUP_JOB_COMPLETE
 
 var valuesConditionType = []string{"STRINGEQUALS"}
 
+var valuesCopyJobState = []string{"CREATED", "RUNNING", "COMPLETED", "FAILED", "PARTIAL"}
+
 var valuesRestoreJobStatus = []string{"PENDING", "RUNNING", "COMPLETED", "ABORTED", "FAILED"}
 
 var valuesVaultType = []string{"BACKUP_VAULT", "LOGICALLY_AIR_GAPPED_BACKUP_VAULT", "RESTORE_ACCESS_BACKUP_VAULT"}
@@ -1093,6 +1178,12 @@ func (v *DescribeBackupVaultInput) AsksDryRun() (asked, has bool) { return false
 func (v *DescribeBackupVaultInput) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeCopyJobInput) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeCopyJobInput) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeProtectedResourceInput) AsksDryRun() (asked, has bool) { return false, false }
 
 // Idempotency returns the client token, and whether the action has such a parameter.
@@ -1173,6 +1264,12 @@ func (v *ListBackupVaultsInput) AsksDryRun() (asked, has bool) { return false, f
 func (v *ListBackupVaultsInput) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ListCopyJobsInput) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListCopyJobsInput) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListProtectedResourcesInput) AsksDryRun() (asked, has bool) { return false, false }
 
 // Idempotency returns the client token, and whether the action has such a parameter.
@@ -1227,6 +1324,12 @@ func (v *StartBackupJobInput) AsksDryRun() (asked, has bool) { return false, fal
 func (v *StartBackupJobInput) Idempotency() (token *string, has bool) {
 	return v.IdempotencyToken, true
 }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *StartCopyJobInput) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *StartCopyJobInput) Idempotency() (token *string, has bool) { return v.IdempotencyToken, true }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *StartRestoreJobInput) AsksDryRun() (asked, has bool) { return false, false }

@@ -600,6 +600,128 @@ func (v *CopyAction) AppendDocument(w *document.Writer) {
 }
 
 // AppendDocument implements document.Appender.
+func (v *CopyJob) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.AccountId != nil {
+			w.Name("AccountId")
+			w.String(*v.AccountId)
+		}
+		if v.CopyJobId != nil {
+			w.Name("CopyJobId")
+			w.String(*v.CopyJobId)
+		}
+		if v.SourceBackupVaultArn != nil {
+			w.Name("SourceBackupVaultArn")
+			w.String(*v.SourceBackupVaultArn)
+		}
+		if v.SourceRecoveryPointArn != nil {
+			w.Name("SourceRecoveryPointArn")
+			w.String(*v.SourceRecoveryPointArn)
+		}
+		if v.DestinationBackupVaultArn != nil {
+			w.Name("DestinationBackupVaultArn")
+			w.String(*v.DestinationBackupVaultArn)
+		}
+		if v.DestinationVaultType != nil {
+			w.Name("DestinationVaultType")
+			w.String(*v.DestinationVaultType)
+		}
+		if v.DestinationVaultLockState != nil {
+			w.Name("DestinationVaultLockState")
+			w.String(*v.DestinationVaultLockState)
+		}
+		if v.DestinationRecoveryPointArn != nil {
+			w.Name("DestinationRecoveryPointArn")
+			w.String(*v.DestinationRecoveryPointArn)
+		}
+		if v.DestinationEncryptionKeyArn != nil {
+			w.Name("DestinationEncryptionKeyArn")
+			w.String(*v.DestinationEncryptionKeyArn)
+		}
+		if v.DestinationRecoveryPointLifecycle != nil {
+			w.Name("DestinationRecoveryPointLifecycle")
+			v.DestinationRecoveryPointLifecycle.AppendDocument(w)
+		}
+		if v.ResourceArn != nil {
+			w.Name("ResourceArn")
+			w.String(*v.ResourceArn)
+		}
+		if v.CreationDate != nil {
+			w.Name("CreationDate")
+			w.Time(*v.CreationDate)
+		}
+		if v.CompletionDate != nil {
+			w.Name("CompletionDate")
+			w.Time(*v.CompletionDate)
+		}
+		if v.State != nil {
+			w.Name("State")
+			w.String(*v.State)
+		}
+		if v.StatusMessage != nil {
+			w.Name("StatusMessage")
+			w.String(*v.StatusMessage)
+		}
+		if v.BackupSizeInBytes != nil {
+			w.Name("BackupSizeInBytes")
+			w.Int(*v.BackupSizeInBytes)
+		}
+		if v.IamRoleArn != nil {
+			w.Name("IamRoleArn")
+			w.String(*v.IamRoleArn)
+		}
+		if v.CreatedBy != nil {
+			w.Name("CreatedBy")
+			v.CreatedBy.AppendDocument(w)
+		}
+		if v.CreatedByBackupJobId != nil {
+			w.Name("CreatedByBackupJobId")
+			w.String(*v.CreatedByBackupJobId)
+		}
+		if v.ResourceType != nil {
+			w.Name("ResourceType")
+			w.String(*v.ResourceType)
+		}
+		if v.ParentJobId != nil {
+			w.Name("ParentJobId")
+			w.String(*v.ParentJobId)
+		}
+		if v.IsParent != nil {
+			w.Name("IsParent")
+			w.Bool(*v.IsParent)
+		}
+		if v.CompositeMemberIdentifier != nil {
+			w.Name("CompositeMemberIdentifier")
+			w.String(*v.CompositeMemberIdentifier)
+		}
+		if v.NumberOfChildJobs != nil {
+			w.Name("NumberOfChildJobs")
+			w.Int(*v.NumberOfChildJobs)
+		}
+		if v.ChildJobsInState != nil {
+			w.Name("ChildJobsInState")
+			w.Map()
+			for _, k := range slices.Sorted(maps.Keys(v.ChildJobsInState)) {
+				e := v.ChildJobsInState[k]
+				w.Name(k)
+				w.Int(e)
+			}
+			w.EndMap()
+		}
+		if v.ResourceName != nil {
+			w.Name("ResourceName")
+			w.String(*v.ResourceName)
+		}
+		if v.MessageCategory != nil {
+			w.Name("MessageCategory")
+			w.String(*v.MessageCategory)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
 func (v *CreateBackupPlanOutput) AppendDocument(w *document.Writer) {
 	w.Map()
 	if v != nil {
@@ -914,6 +1036,18 @@ func (v *DescribeBackupVaultOutput) AppendDocument(w *document.Writer) {
 		if v.EncryptionKeyType != nil {
 			w.Name("EncryptionKeyType")
 			w.String(*v.EncryptionKeyType)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *DescribeCopyJobOutput) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.CopyJob != nil {
+			w.Name("CopyJob")
+			v.CopyJob.AppendDocument(w)
 		}
 	}
 	w.EndMap()
@@ -1526,6 +1660,26 @@ func (v *ListBackupVaultsOutput) AppendDocument(w *document.Writer) {
 }
 
 // AppendDocument implements document.Appender.
+func (v *ListCopyJobsOutput) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.CopyJobs != nil {
+			w.Name("CopyJobs")
+			w.List()
+			for _, e := range v.CopyJobs {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.NextToken != nil {
+			w.Name("NextToken")
+			w.String(*v.NextToken)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
 func (v *ListProtectedResourcesOutput) AppendDocument(w *document.Writer) {
 	w.Map()
 	if v != nil {
@@ -2098,6 +2252,26 @@ func (v *StartBackupJobOutput) AppendDocument(w *document.Writer) {
 		if v.RecoveryPointArn != nil {
 			w.Name("RecoveryPointArn")
 			w.String(*v.RecoveryPointArn)
+		}
+		if v.CreationDate != nil {
+			w.Name("CreationDate")
+			w.Time(*v.CreationDate)
+		}
+		if v.IsParent != nil {
+			w.Name("IsParent")
+			w.Bool(*v.IsParent)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *StartCopyJobOutput) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.CopyJobId != nil {
+			w.Name("CopyJobId")
+			w.String(*v.CopyJobId)
 		}
 		if v.CreationDate != nil {
 			w.Name("CreationDate")

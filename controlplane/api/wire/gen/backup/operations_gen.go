@@ -10,11 +10,10 @@ var Service = &protocol.Service{
 	Version: "2018-11-15", Namespace: "", Target: "", Global: false,
 	Operations: Operations, Minimal: Minimal,
 	Invalid: "InvalidParameterValueException",
-	Instead: "Mica's AWS Backup has vaults, plans and restores for instances, volumes and EFS file systems.",
+	Instead: "Mica's AWS Backup has vaults, plans, copies and restores for instances, volumes and EFS file systems.",
 	Empty: map[string]*protocol.EmptyList{
 		"ListBackupAccessPoints":    {Members: "MaxResults NextToken", Lists: "BackupAccessPoints"},
 		"ListBackupPlanTemplates":   {Members: "nextToken maxResults", Lists: "BackupPlanTemplatesList"},
-		"ListCopyJobs":              {Members: "nextToken maxResults resourceArn state createdBefore createdAfter resourceType destinationVaultArn accountId completeBefore completeAfter parentJobId messageCategory sourceRecoveryPointArn", Lists: "CopyJobs"},
 		"ListFrameworks":            {Members: "MaxResults NextToken", Lists: "Frameworks"},
 		"ListIndexedRecoveryPoints": {Members: "nextToken maxResults sourceResourceArn createdBefore createdAfter resourceType indexStatus", Lists: "IndexedRecoveryPoints"},
 		"ListLegalHolds":            {Members: "nextToken maxResults", Lists: "LegalHolds"},
@@ -258,6 +257,15 @@ func (*DescribeRestoreJobInput) Operation() (*protocol.Service, string, *Describ
 func (*ListRestoreJobsInput) Operation() (*protocol.Service, string, *ListRestoreJobsOutput) {
 	return Service, "ListRestoreJobs", new(ListRestoreJobsOutput)
 }
+func (*StartCopyJobInput) Operation() (*protocol.Service, string, *StartCopyJobOutput) {
+	return Service, "StartCopyJob", new(StartCopyJobOutput)
+}
+func (*DescribeCopyJobInput) Operation() (*protocol.Service, string, *DescribeCopyJobOutput) {
+	return Service, "DescribeCopyJob", new(DescribeCopyJobOutput)
+}
+func (*ListCopyJobsInput) Operation() (*protocol.Service, string, *ListCopyJobsOutput) {
+	return Service, "ListCopyJobs", new(ListCopyJobsOutput)
+}
 func (*GetSupportedResourceTypesRequest) Operation() (*protocol.Service, string, *GetSupportedResourceTypesOutput) {
 	return Service, "GetSupportedResourceTypes", new(GetSupportedResourceTypesOutput)
 }
@@ -428,6 +436,9 @@ var Generated = []string{
 	"StartRestoreJob",
 	"DescribeRestoreJob",
 	"ListRestoreJobs",
+	"StartCopyJob",
+	"DescribeCopyJob",
+	"ListCopyJobs",
 	"GetSupportedResourceTypes",
 	"DescribeRegionSettings",
 	"TagResource",
@@ -471,6 +482,9 @@ var Minimal = map[string]string{
 	"StartRestoreJob":                    "{\"Metadata\":{\"x\":\"x\"},\"RecoveryPointArn\":\"x\"}",
 	"DescribeRestoreJob":                 "{\"restoreJobId\":\"x\"}",
 	"ListRestoreJobs":                    "{}",
+	"StartCopyJob":                       "{\"DestinationBackupVaultArn\":\"x\",\"IamRoleArn\":\"x\",\"RecoveryPointArn\":\"x\",\"SourceBackupVaultName\":\"x\"}",
+	"DescribeCopyJob":                    "{\"copyJobId\":\"x\"}",
+	"ListCopyJobs":                       "{}",
 	"GetSupportedResourceTypes":          "{}",
 	"DescribeRegionSettings":             "{}",
 	"TagResource":                        "{\"Tags\":{\"x\":\"x\"},\"resourceArn\":\"x\"}",

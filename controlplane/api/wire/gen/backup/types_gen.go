@@ -180,6 +180,37 @@ type CopyAction struct {
 	DestinationBackupVaultArn *string
 }
 
+// CopyJob is the structure of that name in the model.
+type CopyJob struct {
+	AccountId                         *string
+	CopyJobId                         *string
+	SourceBackupVaultArn              *string
+	SourceRecoveryPointArn            *string
+	DestinationBackupVaultArn         *string
+	DestinationVaultType              *string
+	DestinationVaultLockState         *string
+	DestinationRecoveryPointArn       *string
+	DestinationEncryptionKeyArn       *string
+	DestinationRecoveryPointLifecycle *Lifecycle
+	ResourceArn                       *string
+	CreationDate                      *time.Time
+	CompletionDate                    *time.Time
+	State                             *string
+	StatusMessage                     *string
+	BackupSizeInBytes                 *int64
+	IamRoleArn                        *string
+	CreatedBy                         *RecoveryPointCreator
+	CreatedByBackupJobId              *string
+	ResourceType                      *string
+	ParentJobId                       *string
+	IsParent                          *bool
+	CompositeMemberIdentifier         *string
+	NumberOfChildJobs                 *int64
+	ChildJobsInState                  map[string]int64
+	ResourceName                      *string
+	MessageCategory                   *string
+}
+
 // CreateBackupPlanInput is the structure of that name in the model.
 type CreateBackupPlanInput struct {
 	BackupPlan       *BackupPlanInput
@@ -330,6 +361,16 @@ type DescribeBackupVaultOutput struct {
 	MpaSessionArn               *string
 	LatestMpaApprovalTeamUpdate *LatestMpaApprovalTeamUpdate
 	EncryptionKeyType           *string
+}
+
+// DescribeCopyJobInput is the structure of that name in the model.
+type DescribeCopyJobInput struct {
+	CopyJobId *string `wire:"copyJobId,uri"`
+}
+
+// DescribeCopyJobOutput is the structure of that name in the model.
+type DescribeCopyJobOutput struct {
+	CopyJob *CopyJob
 }
 
 // DescribeProtectedResourceInput is the structure of that name in the model.
@@ -584,6 +625,28 @@ type ListBackupVaultsOutput struct {
 	NextToken       *string
 }
 
+// ListCopyJobsInput is the structure of that name in the model.
+type ListCopyJobsInput struct {
+	NextToken                *string    `wire:"nextToken,querystring"`
+	MaxResults               *int64     `wire:"maxResults,querystring"`
+	ByResourceArn            *string    `wire:"resourceArn,querystring"`
+	ByState                  *string    `wire:"state,querystring"`
+	ByCreatedBefore          *time.Time `wire:"createdBefore,querystring"`
+	ByCreatedAfter           *time.Time `wire:"createdAfter,querystring"`
+	ByResourceType           *string    `wire:"resourceType,querystring"`
+	ByDestinationVaultArn    *string    `wire:"destinationVaultArn,querystring"`
+	ByAccountId              *string    `wire:"accountId,querystring"`
+	ByCompleteBefore         *time.Time `wire:"completeBefore,querystring"`
+	ByCompleteAfter          *time.Time `wire:"completeAfter,querystring"`
+	BySourceRecoveryPointArn *string    `wire:"sourceRecoveryPointArn,querystring"`
+}
+
+// ListCopyJobsOutput is the structure of that name in the model.
+type ListCopyJobsOutput struct {
+	CopyJobs  []*CopyJob
+	NextToken *string
+}
+
 // ListProtectedResourcesInput is the structure of that name in the model.
 type ListProtectedResourcesInput struct {
 	NextToken  *string `wire:"nextToken,querystring"`
@@ -826,6 +889,23 @@ type StartBackupJobOutput struct {
 	RecoveryPointArn *string
 	CreationDate     *time.Time
 	IsParent         *bool
+}
+
+// StartCopyJobInput is the structure of that name in the model.
+type StartCopyJobInput struct {
+	RecoveryPointArn          *string
+	SourceBackupVaultName     *string
+	DestinationBackupVaultArn *string
+	IamRoleArn                *string
+	IdempotencyToken          *string
+	Lifecycle                 *Lifecycle
+}
+
+// StartCopyJobOutput is the structure of that name in the model.
+type StartCopyJobOutput struct {
+	CopyJobId    *string
+	CreationDate *time.Time
+	IsParent     *bool
 }
 
 // StartRestoreJobInput is the structure of that name in the model.

@@ -98,7 +98,13 @@ func (v *CreateLifecyclePolicyRequest) DecodeQuery(d *query.Decoder, n *query.No
 		case "ExtendDeletion":
 			v.ExtendDeletion = d.Bool(k)
 		case "CrossRegionCopyTargets":
-			d.Refuse(k, "false", "0")
+			v.CrossRegionCopyTargets = []*CrossRegionCopyTarget{}
+			for k := range d.Items(k, "") {
+				e := new(CrossRegionCopyTarget)
+				e.DecodeQuery(d, k)
+				v.CrossRegionCopyTargets = append(v.CrossRegionCopyTargets, e)
+			}
+			d.Count(k, len(v.CrossRegionCopyTargets), 0, 3)
 		case "Exclusions":
 			if e := new(Exclusions); d.Given(e, k) {
 				v.Exclusions = e
@@ -859,7 +865,13 @@ func (v *UpdateLifecyclePolicyRequest) DecodeQuery(d *query.Decoder, n *query.No
 		case "ExtendDeletion":
 			v.ExtendDeletion = d.Bool(k)
 		case "CrossRegionCopyTargets":
-			d.Refuse(k, "false", "0")
+			v.CrossRegionCopyTargets = []*CrossRegionCopyTarget{}
+			for k := range d.Items(k, "") {
+				e := new(CrossRegionCopyTarget)
+				e.DecodeQuery(d, k)
+				v.CrossRegionCopyTargets = append(v.CrossRegionCopyTargets, e)
+			}
+			d.Count(k, len(v.CrossRegionCopyTargets), 0, 3)
 		case "Exclusions":
 			if e := new(Exclusions); d.Given(e, k) {
 				v.Exclusions = e

@@ -23,17 +23,18 @@ type ArchiveRule struct {
 
 // CreateLifecyclePolicyRequest is the structure of that name in the model.
 type CreateLifecyclePolicyRequest struct {
-	ExecutionRoleArn *string
-	Description      *string
-	State            *string
-	PolicyDetails    *PolicyDetails
-	Tags             map[string]string
-	DefaultPolicy    *string
-	CreateInterval   *int64
-	RetainInterval   *int64
-	CopyTags         *bool
-	ExtendDeletion   *bool
-	Exclusions       *Exclusions
+	ExecutionRoleArn       *string
+	Description            *string
+	State                  *string
+	PolicyDetails          *PolicyDetails
+	Tags                   map[string]string
+	DefaultPolicy          *string
+	CreateInterval         *int64
+	RetainInterval         *int64
+	CopyTags               *bool
+	ExtendDeletion         *bool
+	CrossRegionCopyTargets []*CrossRegionCopyTarget
+	Exclusions             *Exclusions
 }
 
 // CreateLifecyclePolicyResponse is the structure of that name in the model.
@@ -298,16 +299,17 @@ type UntagResourceResponse struct {
 
 // UpdateLifecyclePolicyRequest is the structure of that name in the model.
 type UpdateLifecyclePolicyRequest struct {
-	PolicyId         *string `wire:"policyId,uri"`
-	ExecutionRoleArn *string
-	State            *string
-	Description      *string
-	PolicyDetails    *PolicyDetails
-	CreateInterval   *int64
-	RetainInterval   *int64
-	CopyTags         *bool
-	ExtendDeletion   *bool
-	Exclusions       *Exclusions
+	PolicyId               *string `wire:"policyId,uri"`
+	ExecutionRoleArn       *string
+	State                  *string
+	Description            *string
+	PolicyDetails          *PolicyDetails
+	CreateInterval         *int64
+	RetainInterval         *int64
+	CopyTags               *bool
+	ExtendDeletion         *bool
+	CrossRegionCopyTargets []*CrossRegionCopyTarget
+	Exclusions             *Exclusions
 }
 
 // UpdateLifecyclePolicyResponse is the structure of that name in the model.

@@ -1290,6 +1290,9 @@ var services = []service{
 			return new(backup.DescribeRestoreJobInput), new(backup.DescribeRestoreJobOutput)
 		},
 		"ListRestoreJobs": func() (input, output) { return new(backup.ListRestoreJobsInput), new(backup.ListRestoreJobsOutput) },
+		"StartCopyJob":    func() (input, output) { return new(backup.StartCopyJobInput), new(backup.StartCopyJobOutput) },
+		"DescribeCopyJob": func() (input, output) { return new(backup.DescribeCopyJobInput), new(backup.DescribeCopyJobOutput) },
+		"ListCopyJobs":    func() (input, output) { return new(backup.ListCopyJobsInput), new(backup.ListCopyJobsOutput) },
 		"GetSupportedResourceTypes": func() (input, output) {
 			return new(backup.GetSupportedResourceTypesRequest), new(backup.GetSupportedResourceTypesOutput)
 		},

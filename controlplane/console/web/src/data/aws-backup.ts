@@ -4,8 +4,10 @@ import type { Texts } from "./commands.ts";
 
 export type Vault = Texts<"BackupVaultName"> & { readonly NumberOfRecoveryPoints: number; readonly Locked: boolean };
 export type Plan = Texts<"BackupPlanId" | "BackupPlanName"> & { readonly LastExecutionDate?: number };
-export type Rule = Texts<"RuleName" | "ScheduleExpression" | "ScheduleExpressionTimezone" | "TargetBackupVaultName"> & {
-  readonly Lifecycle?: { readonly DeleteAfterDays: number };
+interface Kept { readonly Lifecycle?: { readonly DeleteAfterDays: number } }
+export type CopyAction = Kept & Texts<"DestinationBackupVaultArn">;
+export type Rule = Kept & Texts<"RuleName" | "ScheduleExpression" | "ScheduleExpressionTimezone" | "TargetBackupVaultName"> & {
+  readonly CopyActions?: readonly CopyAction[];
 };
 
 export type TagTest = Texts<"ConditionKey"> & Partial<Texts<"ConditionType" | "ConditionValue">>;
@@ -20,7 +22,10 @@ export interface Selection {
 type Entry = Partial<Texts<"StatusMessage" | "ResourceName">> & { readonly CreationDate: number; readonly ResourceType: "EC2" | "EBS" | "EFS" };
 export type BackupJob = Entry & Texts<"BackupJobId" | "State" | "PercentDone" | "ResourceArn" | "BackupVaultName">;
 export type RestoreJob = Entry & Texts<"RestoreJobId" | "Status" | "PercentDone" | "SourceResourceArn" | "CreatedResourceArn">;
+export type CopyJob = Entry & Texts<"CopyJobId" | "State" | "ResourceArn" | "SourceBackupVaultArn" | "DestinationBackupVaultArn">;
 export type Point = Entry & Texts<"RecoveryPointArn" | "Status" | "ResourceArn" | "BackupVaultName"> & {
+  /** Only a copy has it. */
+  readonly SourceBackupVaultArn?: string;
   readonly CalculatedLifecycle?: { readonly DeleteAt?: number };
 };
 
@@ -35,7 +40,8 @@ const listed = <T>(region: string, path: string, member: string, enough?: number
   ({ NextToken }) => backup(region, "GET", NextToken ? `${path}?nextToken=${encodeURIComponent(NextToken)}` : path), member, "NextToken", enough);
 
 export const idOf = (arn: string): string => arn.replace(/.*[:/]/, "");
-export const nameOf = (x: Point | BackupJob): string => x.ResourceName ?? idOf(x.ResourceArn);
+export const regionOf = (arn: string): string => arn.split(":")[3] ?? "";
+export const nameOf = (x: Point | BackupJob | CopyJob): string => x.ResourceName ?? idOf(x.ResourceArn);
 
 export const vaultPath = (name: string): string => `backup-vaults/${encodeURIComponent(name)}`;
 export const planPath = (p: Plan): string => `backup/plans/${p.BackupPlanId}`;
@@ -50,6 +56,7 @@ export const getRules = async (region: string, plan: Plan): Promise<Rules> =>
 
 const newestJobs = 1000;
 export const listBackupJobs = (region: string): Promise<BackupJob[]> => listed(region, "backup-jobs/", "BackupJobs", newestJobs);
+export const listCopyJobs = (region: string): Promise<CopyJob[]> => listed(region, "copy-jobs/", "CopyJobs", newestJobs);
 export const listRestoreJobs = (region: string): Promise<RestoreJob[]> => listed(region, "restore-jobs/", "RestoreJobs", newestJobs);
 
 /** Returns the recovery points of all vaults, the newest first. */

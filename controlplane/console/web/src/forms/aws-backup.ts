@@ -1,23 +1,20 @@
 /** Forms that create a backup plan, back up a resource, and restore a recovery point. */
 import type { ComponentChildren } from "preact";
-import { backup, listVaults, nameOf, planPath, pointPath, vaultPath, type Plan, type Point, type Selection } from "../data/aws-backup.ts";
+import { backup, nameOf, planPath, pointPath, type Plan, type Point, type Selection } from "../data/aws-backup.ts";
 import { cloud } from "../data/cloud.ts";
 import { listFileSystems } from "../data/file-systems.ts";
-import { roleARN, type ServiceRole } from "../data/service-role.ts";
+import { roleARN } from "../data/service-role.ts";
 import { labelOf, listVolumes } from "../data/volumes.ts";
 import { choicesOf, labelled, type Choice, type Form, type FormField, type Values, type Work } from "../parts/form.ts";
 import { go } from "../parts/route.ts";
 import { moment } from "../words.ts";
 import { awsBackupWords as w } from "../words/aws-backup.ts";
+import { copyActionsOf, copyFields } from "./backup-copy.ts";
+import { defaultRole, ensureVault, roleField } from "./backup-destination.ts";
 import { tagFields } from "./commands.ts";
 import { byLabel, inSelectedVpc, instancesByID, vpcField, zonesOf } from "./network-fields.ts";
 import { localZone, scheduleFields, scheduleOf } from "./schedule-fields.ts";
 import { previewSelector, typedTag, type Tag } from "./selector-preview.tsx";
-
-export const defaultRole: ServiceRole = {
-  name: "AWSBackupDefaultServiceRole", path: "/service-role/", service: "backup.amazonaws.com",
-  policies: ["AWSBackupServiceRolePolicyForBackup", "AWSBackupServiceRolePolicyForRestores"],
-};
 
 /** Without `days`, backups are kept until they are deleted. */
 export const storageFields = (days: number | undefined, vault: string): FormField[] => [
@@ -26,16 +23,7 @@ export const storageFields = (days: number | undefined, vault: string): FormFiel
 ];
 export const lifecycleOf = (v: Values): object | undefined => (v.number("days") > 0 ? { DeleteAfterDays: v.number("days") } : undefined);
 
-export const roleField: FormField = { kind: "text", name: "role", label: w.role, help: w.roleHelp, initial: defaultRole.name };
-
 const destinationFields: readonly FormField[] = [...storageFields(35, "Default"), roleField];
-
-export async function ensureVault(region: string, name: string, work: Work): Promise<void> {
-  if ((await listVaults(region)).some((x) => x.BackupVaultName === name)) return;
-
-  await backup(region, "PUT", vaultPath(name), {});
-  work.undo(name, () => backup(region, "DELETE", vaultPath(name)));
-}
 
 /** Creates the vault and the default role if they are missing, and returns the values of `destinationFields`. */
 async function prepareDestination(v: Values, work: Work) {
@@ -54,14 +42,14 @@ export const newPlan: Form = {
   action: w.plan.create, text: w.plan.text, regional: true,
   fields: [
     { kind: "text", name: "name", label: w.name }, ...tagFields,
-    ...scheduleFields("cron(0 1 ? * * *)", localZone, w.plan.expressions), ...destinationFields,
+    ...scheduleFields("cron(0 1 ? * * *)", localZone, w.plan.expressions), ...destinationFields, ...copyFields(),
   ],
   previewAfter: "value",
   preview: (v) => previewSelection(v.region, taggedSelection(v), [typedTag(v)]),
   run: async (v, work) => {
     const name = v.text("name"), { BackupVaultName, IamRoleArn, Lifecycle } = await prepareDestination(v, work);
     const Rules = [{
-      RuleName: name, TargetBackupVaultName: BackupVaultName, Lifecycle,
+      RuleName: name, TargetBackupVaultName: BackupVaultName, Lifecycle, CopyActions: await copyActionsOf(v, work),
       ScheduleExpression: scheduleOf(v), ScheduleExpressionTimezone: v.text("zone"),
     }];
     const path = planPath(await backup<Plan>(v.region, "PUT", "backup/plans/", { BackupPlan: { BackupPlanName: name, Rules } }));
@@ -100,11 +88,15 @@ export const backUpNow: Form = {
 
 type Metadata = Readonly<Record<string, string>>;
 
+/** A copy from another region has no subnet, so its restore must choose one. */
+const choosesNetwork = (saved: Metadata, v: Values): boolean => saved["SubnetId"] === undefined || v.checked("move");
+
 /** The network changes only on request. Otherwise the first choice would replace a deleted subnet unnoticed. */
-function networkFields({ VpcId = "", SubnetId = "", SecurityGroupIds = "[]" }: Metadata): FormField[] {
-  const when = (v: Values): boolean => v.checked("move"), groups = JSON.parse(SecurityGroupIds) as string[];
+function networkFields(saved: Metadata): FormField[] {
+  const { VpcId = "", SubnetId = "", SecurityGroupIds = "[]" } = saved;
+  const when = (v: Values): boolean => choosesNetwork(saved, v), groups = JSON.parse(SecurityGroupIds) as string[];
   return [
-    { kind: "check", name: "move", label: w.restore.move },
+    { kind: "check", name: "move", label: w.restore.move, when: () => SubnetId !== "" },
     { ...vpcField, initial: VpcId, when },
     { kind: "select", name: "subnet", label: w.restore.subnet, ...inSelectedVpc("subnet"), initial: SubnetId, when },
     { kind: "several", name: "groups", label: w.restore.groups, ...inSelectedVpc("group"), initial: groups, when },
@@ -115,9 +107,9 @@ const zoneField = ({ availabilityZone = "" }: Metadata): FormField =>
   ({ kind: "select", name: "zone", label: w.restore.zone, choices: async (v) => choicesOf(await zonesOf(v.region)), initial: availabilityZone });
 
 /** The service takes all other settings from the recovery point. */
-function changedSettings(p: Point, v: Values): Metadata {
+function changedSettings(p: Point, saved: Metadata, v: Values): Metadata {
   if (p.ResourceType !== "EC2") return { availabilityZone: v.text("zone") };
-  return v.checked("move") ? { SubnetId: v.text("subnet"), SecurityGroupIds: JSON.stringify(v.list("groups")) } : {};
+  return choosesNetwork(saved, v) ? { SubnetId: v.text("subnet"), SecurityGroupIds: JSON.stringify(v.list("groups")) } : {};
 }
 
 export async function restoreForm(region: string, p: Point): Promise<Form> {
@@ -132,7 +124,7 @@ export async function restoreForm(region: string, p: Point): Promise<Form> {
     ],
     run: async (v, work) => {
       await backup(region, "PUT", "restore-jobs", {
-        RecoveryPointArn: p.RecoveryPointArn, Metadata: changedSettings(p, v), CopySourceTagsToRestoredResource: v.checked("tags"),
+        RecoveryPointArn: p.RecoveryPointArn, Metadata: changedSettings(p, saved, v), CopySourceTagsToRestoredResource: v.checked("tags"),
         IamRoleArn: v.text("role") === "" ? undefined : await roleARN(v.text("role"), defaultRole, work),
       });
       go("/backup-jobs");

@@ -5,7 +5,9 @@ import { merging } from "../parts/form-merge.ts";
 import type { Form, FormField, Values } from "../parts/form.ts";
 import { awsBackupWords as w } from "../words/aws-backup.ts";
 import { selectorWords } from "../words/selectors.ts";
-import { defaultRole, ensureVault, lifecycleOf, previewSelection, roleField, storageFields, taggedSelection } from "./aws-backup.ts";
+import { lifecycleOf, previewSelection, storageFields, taggedSelection } from "./aws-backup.ts";
+import { copyActionsOf, copyChanged, copyFields } from "./backup-copy.ts";
+import { defaultRole, ensureVault, roleField } from "./backup-destination.ts";
 import { tagFields } from "./commands.ts";
 import { scheduleFields, scheduleOf } from "./schedule-fields.ts";
 import { typedTag, type Tag } from "./selector-preview.tsx";
@@ -101,12 +103,14 @@ async function ruleForm(region: string, plan: Plan, name: string): Promise<Form>
     action: w.plan.scheduleOf(name),
     submit: selectorWords.save,
     text: w.plan.ruleText,
+    region,
     fields: [
       ...scheduleFields(rule.ScheduleExpression, rule.ScheduleExpressionTimezone, w.plan.expressions),
       ...storageFields(rule.Lifecycle?.DeleteAfterDays, rule.TargetBackupVaultName),
+      ...copyFields(rule.CopyActions),
     ],
     run: async (v, work) => {
-      const edited = editedRule(rule, v);
+      const edited = { ...editedRule(rule, v), ...(copyChanged(v) && { CopyActions: await copyActionsOf(v, work, rule.CopyActions) }) };
       if (!differs(edited, rule)) return;
 
       if (v.changed("vault")) await ensureVault(region, v.text("vault"), work);

@@ -2,11 +2,13 @@
 import type { VNode } from "preact";
 import { ignoring } from "../data/api.ts";
 import {
-  backup, getRules, idOf, listBackupJobs, listPlans, listPoints, listRestoreJobs, listVaults, nameOf, planPath, pointPath, selectionPaths, vaultPath,
-  type BackupJob, type Plan, type Point, type RestoreJob, type Rule, type Selection, type TagTest,
+  backup, getRules, idOf, listBackupJobs, listCopyJobs, listPlans, listPoints, listRestoreJobs, listVaults, nameOf, planPath, pointPath, regionOf,
+  selectionPaths, vaultPath,
+  type BackupJob, type CopyJob, type Plan, type Point, type RestoreJob, type Rule, type Selection, type TagTest,
 } from "../data/aws-backup.ts";
 import { dateOf } from "../data/commands.ts";
 import { backUpNow, newPlan, restoreForm } from "../forms/aws-backup.ts";
+import { copyForm } from "../forms/backup-copy.ts";
 import { assignResources, editRule, editSelection } from "../forms/backup-plan.ts";
 import { scheduleText } from "../forms/schedule-fields.ts";
 import { Called, Link, When } from "../parts/cells.tsx";
@@ -26,8 +28,13 @@ function selectionText({ Resources = [], NotResources = [], ListOfTags = [], Con
   return [any, ...all, ...NotResources.map((arn) => `not ${short(arn)}`)].filter(Boolean).join(", and ");
 }
 
-const ruleText = (r: Rule): string =>
-  `${scheduleText(r.ScheduleExpression, r.ScheduleExpressionTimezone)}. ${w.plan.kept(r.TargetBackupVaultName, r.Lifecycle?.DeleteAfterDays)}`;
+const vaultText = (arn: string): string => w.vault.inRegion(idOf(arn), regionOf(arn));
+
+const ruleText = (r: Rule): string => [
+  scheduleText(r.ScheduleExpression, r.ScheduleExpressionTimezone),
+  w.plan.kept(r.TargetBackupVaultName, r.Lifecycle?.DeleteAfterDays),
+  ...(r.CopyActions ?? []).map((a) => w.copy.planned(vaultText(a.DestinationBackupVaultArn), a.Lifecycle?.DeleteAfterDays)),
+].join(". ");
 
 const lines = (texts: readonly string[]): VNode => <>{texts.map((text) => <p class="reason">{text}</p>)}</>;
 
@@ -83,7 +90,7 @@ export const BackupPlans = (): VNode => (
 
 const status = (is: string, why?: string): VNode => <Explained is={is.charAt(0) + is.slice(1).toLowerCase()} why={why} />;
 // A restored resource has the name of its original, so the ID is always shown.
-const source = (x: Point | BackupJob): VNode =>
+const source = (x: Point | BackupJob | CopyJob): VNode =>
   <><Called name={nameOf(x)} id="" />{x.ResourceName && <p class="quiet reason">{idOf(x.ResourceArn)}</p>}</>;
 const progress = (j: BackupJob | RestoreJob): string => `${Number(j.PercentDone)}%`;
 
@@ -95,11 +102,12 @@ const pointRows = async (region: string): Promise<Row[]> => (await listPoints(re
   return {
     id: p.RecoveryPointArn,
     cells: [
-      source(p), exactTime(created), status(p.Status, p.StatusMessage), w.types[p.ResourceType], p.BackupVaultName,
+      source(p), exactTime(created), status(p.Status, p.StatusMessage), w.types[p.ResourceType],
+      <>{p.BackupVaultName}{p.SourceBackupVaultArn && <p class="quiet reason">{w.copy.from(vaultText(p.SourceBackupVaultArn))}</p>}</>,
       expires ? exactTime(expires) : w.point.never,
     ],
     actions: [
-      ...p.Status === "COMPLETED" ? [formAction(w.restore.action, () => restoreForm(region, p))] : [],
+      ...p.Status === "COMPLETED" ? [formAction(w.restore.action, () => restoreForm(region, p)), formAction(w.copy.action, () => copyForm(region, p))] : [],
       { name: pageWords.lists.delete, sure: w.point.goes(nameOf(p), moment(created)), run: () => backup(region, "DELETE", pointPath(p)) },
     ],
   };
@@ -107,7 +115,7 @@ const pointRows = async (region: string): Promise<Row[]> => (await listPoints(re
 
 export const RecoveryPoints = (): VNode => (
   <List main title={w.point.title} none={w.point.none} load={pointRows} create={[backUpNow]}
-    columns={[[w.resource, "tall"], [w.point.created, "tall"], [w.status, "tall p2"], [w.type, "p3"], [w.vault.one, "p3"], [w.point.expires, "p3"]]} />
+    columns={[[w.resource, "tall"], [w.point.created, "tall"], [w.status, "tall p2"], [w.type, "p3"], [w.vault.one, "tall p3"], [w.point.expires, "p3"]]} />
 );
 
 const backupRows = async (region: string): Promise<Row[]> => (await listBackupJobs(region)).map((j) => ({
@@ -128,6 +136,14 @@ const restoreRows = async (region: string): Promise<Row[]> => (await listRestore
   };
 });
 
+const copyRows = async (region: string): Promise<Row[]> => (await listCopyJobs(region)).map((j) => ({
+  id: j.CopyJobId, actions: [],
+  cells: [
+    source(j), status(j.State, j.StatusMessage), vaultText(j.DestinationBackupVaultArn),
+    <When at={dateOf(j.CreationDate)} />, idOf(j.SourceBackupVaultArn),
+  ],
+}));
+
 const jobColumns = [[w.status, "tall"], [w.job.progress, "p2"], [w.job.started, "p2"]] as const;
 
 /** The restores are first, because plans make the list of backups long. */
@@ -137,5 +153,7 @@ export const BackupJobs = (): VNode => (
     <List title={w.job.restores} none={w.job.noRestores} load={restoreRows} columns={[[w.job.created], ...jobColumns, [w.job.original, "p3"]]} />
     <List title={w.job.backups} none={w.job.noBackups} load={backupRows} create={[backUpNow]}
       columns={[[w.resource, "tall"], ...jobColumns, [w.vault.one, "p3"]]} />
+    <List title={w.job.copies} none={w.job.noCopies} load={copyRows}
+      columns={[[w.resource, "tall"], [w.status, "tall"], [w.copy.vault, "p2"], [w.job.started, "p2"], [w.vault.one, "p3"]]} />
   </>
 );

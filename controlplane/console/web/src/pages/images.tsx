@@ -33,10 +33,12 @@ function rowOf(region: string, image: Node): Row {
   const gib = image.list("blockDeviceMapping").reduce((sum, device) => sum + Number(device.text("ebs", "volumeSize")), 0);
   const isoGiB = isoSnapshotOf(image) === "" ? "" : image.list("blockDeviceMapping")[1]?.text("ebs", "volumeSize") ?? "";
   const access = owner !== cloud.session?.account ? w.sharedBy(owner) : image.text("isPublic") === "true" ? w.everyone : w.private;
+  const overlap = image.text("stateReason", "message"); // a copy says if it adds no protection
   return {
     id,
     cells: [
-      <Called name={image.text("name")} id={id} />, <Id of={id} />, <data value={isoGiB === "" ? gib : Number(isoGiB)}>{isoGiB === "" ? `${gib} GiB` : w.isoSize(isoGiB)}</data>,
+      <><Called name={image.text("name")} id={id} />{overlap && <p class="why reason">{overlap}</p>}</>,
+      <Id of={id} />, <data value={isoGiB === "" ? gib : Number(isoGiB)}>{isoGiB === "" ? `${gib} GiB` : w.isoSize(isoGiB)}</data>,
       image.tags()["mica:login-user"] ?? <span class="faint">{w.unknownUser}</span>,
       access, image.text("architecture"), image.text("bootMode") || "BIOS",
       <Status is={image.text("imageState")} />, <When age at={image.time("creationDate")} />,
@@ -46,7 +48,7 @@ function rowOf(region: string, image: Node): Row {
 }
 
 const columns = [
-  ["Name"], ["ID", "p3"], ["Size", "num p2"], ["Login user", "p2"], ["Access", "p3"], ["Architecture", "p2"], ["Boot mode", "p3"],
+  ["Name", "tall"], ["ID", "p3"], ["Size", "num p2"], ["Login user", "p2"], ["Access", "p3"], ["Architecture", "p2"], ["Boot mode", "p3"],
   ["State"], ["Age", "p2"],
 ] as const;
 

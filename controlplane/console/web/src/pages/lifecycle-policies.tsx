@@ -1,8 +1,9 @@
 /** The list of lifecycle policies, which take snapshots on a schedule. */
 import type { VNode } from "preact";
 import { ignoring } from "../data/api.ts";
-import { dlm, getPolicy, nounOf, policyIDs, updatePolicy, type LifecyclePolicy } from "../data/lifecycle-policies.ts";
-import { editPolicyTags } from "../forms/lifecycle-policies.ts";
+import { cloud } from "../data/cloud.ts";
+import { copyRulesOf, dlm, getPolicy, nounOf, policyIDs, targetOf, updatePolicy, type LifecyclePolicy } from "../data/lifecycle-policies.ts";
+import { editPolicyCopies, editPolicyTags, newPolicy } from "../forms/lifecycle-policies.ts";
 import { Called } from "../parts/cells.tsx";
 import { List, formAction, type Action, type Row } from "../parts/list.tsx";
 import { explained } from "../parts/mark.tsx";
@@ -16,6 +17,11 @@ function policyRow(region: string, p: LifecyclePolicy): Row {
   const tags = (p.PolicyDetails.TargetTags ?? []).map((t) => `${t.Key}=${t.Value}`);
 
   const actions: Action[] = tags.length === 0 ? [] : [formAction(w.plan.editResources, () => editPolicyTags(region, id))];
+  const schedules = cloud.regions.length > 1 ? p.PolicyDetails.Schedules ?? [] : [];
+  for (const { Name } of schedules) {
+    const label = schedules.length === 1 ? w.policy.editCopies : `${w.policy.editCopies}: ${Name}`;
+    actions.push(formAction(label, () => editPolicyCopies(region, id, Name)));
+  }
   if (!enabled || failure !== undefined) {
     actions.push({ name: enabled ? w.policy.clear : w.policy.enable, run: () => updatePolicy(region, id, { State: "ENABLED" }) });
   }
@@ -30,6 +36,7 @@ function policyRow(region: string, p: LifecyclePolicy): Row {
       <Called name={p.Description} id={id} />,
       <p class="reason">{tags.length === 0 ? w.policy.byDefault : w.policy.tagged(nounOf(p), tags)}</p>,
       explained(enabled ? shape : "stopped", enabled ? w.policy.enabled : w.policy.disabled, failure),
+      <>{copyRulesOf(p).map((r) => <p class="reason">{w.policy.copied(targetOf(r), r.RetainRule?.Interval, r.RetainRule?.IntervalUnit)}</p>)}</>,
     ],
   };
 }
@@ -41,5 +48,6 @@ async function policyRows(region: string): Promise<Row[]> {
 }
 
 export const LifecyclePolicies = (): VNode => (
-  <List title={w.policy.title} none={w.policy.none} load={policyRows} columns={[[w.name], [w.plan.resources, "tall"], [w.status, "tall p2"]]} />
+  <List title={w.policy.title} none={w.policy.none} load={policyRows} create={[newPolicy]}
+    columns={[[w.name], [w.plan.resources, "tall"], [w.status, "tall p2"], [w.policy.copies, "tall p3"]]} />
 );

@@ -48,8 +48,10 @@ function snapshotRow(region: string, s: Node, device: string | undefined, root: 
   actions.push({ name: w.delete, sure: w.snapshotGoes(id), run: () => ec2(region, "DeleteSnapshot", { SnapshotId: id }) });
   const failure = status === "error" ? s.text("statusMessage") : null;
   const [name, state] = nameAndState(label, id, status === "pending" ? `${status} ${s.text("progress")}` : status, failure);
+  const overlap = status === "error" ? "" : s.text("statusMessage"); // a copy says if it adds no protection
   const volume = s.text("volumeId") === noVolume ? "" : <Link to={`/storage?find=${s.text("volumeId")}`} name={s.text("volumeId")} />;
-  return { id, actions, cells: [name, <Id of={id} />, `${s.text("volumeSize")} GiB`, volume, state, <When age at={s.time("startTime")} />] };
+  const named = <>{name}{overlap && <p class="why reason">{overlap}</p>}</>;
+  return { id, actions, cells: [named, <Id of={id} />, `${s.text("volumeSize")} GiB`, volume, state, <When age at={s.time("startTime")} />] };
 }
 
 /** The volumes of one instance snapshot have the same name, so their rows also show the device. */
@@ -72,5 +74,5 @@ export const InstanceSnapshots = (): VNode => (
 
 export const VolumeSnapshots = (): VNode => (
   <List main title={w.snapshots} none={w.noSnapshots} load={snapshotRows}
-    columns={[["Name"], ["ID", "p3"], ["Size"], ["Volume", "p3"], ["State", "p2"], ["Age", "p2"]]} />
+    columns={[["Name", "tall"], ["ID", "p3"], ["Size"], ["Volume", "p3"], ["State", "p2"], ["Age", "p2"]]} />
 );

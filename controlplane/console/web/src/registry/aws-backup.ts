@@ -22,7 +22,7 @@ export const awsBackup: readonly Page[] = [
   }),
   page({
     title: "Backup jobs", addresses: ["/backup-jobs"], group: "Backups",
-    keywords: "restore jobs",
+    keywords: "restore copy jobs",
     finds: [async () => (await finders()).backupJobs],
     command: "backup/backup-jobs/",
     manual: "how-to/aws-backup",

@@ -56,6 +56,7 @@ When you have finished the exercises, remove the lab with \`mica lab down\`.
 | \`mica lab shell h1\` | Opens a shell in a node. \`mica lab shell h1 -- virsh list\` runs one command. |
 | \`mica lab partition s1 s2,h1\` | Cuts the links between two sides. \`--one-way\` cuts only from the first side to the second. Your machine is named \`machine\`. |
 | \`mica lab slow h1 1mbit\` | Limits a node's bandwidth. The rate \`off\` removes the limit. |
+| \`mica lab link DIRECTORY\` | Connects this lab, behind NAT, to the lab in that directory. \`--cut\` cuts that link, and \`mica lab slow wan 20mbit\` limits it. |
 | \`mica lab heal\` | Removes all partitions and bandwidth limits. |
 | \`mica lab kill h1 agent\` | Sends SIGKILL to a unit, an instance ID, \`qemu\` or \`all\`. \`--hold\` keeps the unit down. |
 | \`mica lab kill h1\` | Cuts the node's power. |
@@ -272,4 +273,4 @@ ${e}`:e.trim()!==""&&t.push({kind:i,text:e}),i==="command"&&(s=e.match(/<<'(\w+)
 
 `)){if(e.startsWith("    ")){s.push(...e.split(`
 `).map(n=>n.slice(4)),"");continue}t.push(...r(s)),s=[],e.startsWith("|")||t.push({kind:"text",text:e.replace(/\n/g," ")})}return[...t,...r(s)].map(e=>({...e,text:e.text.trimEnd()}))}var c=o.split(/^## /m).slice(1).map(a=>{let t=a.indexOf(`
-`),s=a.slice(0,t).replace(/^Exercise \d+: /,"");return{id:s.toLowerCase().replace(/[^a-z]+/g,"-"),title:s.charAt(0).toUpperCase()+s.slice(1),blocks:d(a.slice(t))}}),m=c[0],b=c.filter((a,t)=>(o.match(/^## .*/gm)?.[t]??"").startsWith("## Exercise "));export{m as a,b};
+`),s=a.slice(0,t).replace(/^Exercise \d+: /,"");return{id:s.toLowerCase().replace(/[^a-z]+/g,"-"),title:s.charAt(0).toUpperCase()+s.slice(1),blocks:d(a.slice(t))}}),p=c[0],b=c.filter((a,t)=>(o.match(/^## .*/gm)?.[t]??"").startsWith("## Exercise "));export{p as a,b};
