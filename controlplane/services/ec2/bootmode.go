@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/userdoc"
 )
 
 // The boot modes of images. Instances have one of the first two.
@@ -31,7 +32,11 @@ func firmwareOf(image *model.Image, instanceType *InstanceType) ([]string, error
 	case image.BootMode != bootUEFI && (image.BootMode != bootPreferUEFI || !supported):
 		return nil, nil
 	}
-	var out []string
+	return uefiFirmware(image), nil
+}
+
+// uefiFirmware returns the firmware of an image's guests that boot with UEFI.
+func uefiFirmware(image *model.Image) (out []string) {
 	if image.SecureBoot {
 		out = append(out, model.FirmwareSecureBoot)
 	}
@@ -42,7 +47,17 @@ func firmwareOf(image *model.Image, instanceType *InstanceType) ([]string, error
 	if len(image.UefiData) > 0 {
 		out = append(out, model.FirmwareVariables)
 	}
-	return out, nil
+	return out
+}
+
+// registeredSecureBoot reports whether the tags of a RegisterImage request ask for Secure Boot.
+func registeredSecureBoot(tags model.Tags) (bool, error) {
+	value, has := tags[model.TagSecureBoot]
+	on, valid := userdoc.ParseBool(value)
+	if has && !valid {
+		return false, invalidTag(model.TagSecureBoot, value, "Expecting true or false.")
+	}
+	return on, nil
 }
 
 // checkBootMode validates an image's boot mode, TPM and Secure Boot settings.

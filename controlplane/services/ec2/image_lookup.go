@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/publisher"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
@@ -42,11 +43,7 @@ func (l imageLookup) rows(c *action.Call) iter.Seq[*imageRow] {
 			}
 			// Only Mica's own clients get these tags. Terraform would report them as drift and try to delete them.
 			if useragent.IsMica(c.Identity.Agent) {
-				own.derived = model.Tags{
-					model.TagLoginUser:    publisher.User(c, l.operator, own.Image),
-					model.TagRequirements: lifecycle.ImageRequirements(own.Image).String(),
-				}
-				maps.DeleteFunc(own.derived, func(_, value string) bool { return value == "" })
+				own.derived = derivedTags(c, l.operator, own.Image)
 			}
 			matched := l.selects(own)
 			if matched && !yield(own) {
@@ -66,6 +63,23 @@ func (l imageLookup) rows(c *action.Call) iter.Seq[*imageRow] {
 			}
 		}
 	}
+}
+
+// derivedTags returns the settings of an image for which EC2's API has no member.
+func derivedTags(r store.Reader, operator string, i *model.Image) model.Tags {
+	tags := model.Tags{
+		model.TagLoginUser:    publisher.User(r, operator, i),
+		model.TagRequirements: lifecycle.ImageRequirements(i).String(),
+	}
+	if set := i.HardwareSet(); model.StoredHardware(set) != "" || i.Platform != "" || i.ISO { // these do not have virtio by default
+		tags[model.TagHardware] = set
+	}
+	if i.BootMode == bootUEFI || i.BootMode == bootPreferUEFI {
+		tags[model.TagFirmware] = strings.Join(uefiFirmware(i), " ")
+	}
+
+	maps.DeleteFunc(tags, func(_, value string) bool { return value == "" })
+	return tags
 }
 
 // lists applies the parts of the request that are the same for all rows of an image.

@@ -48,10 +48,14 @@ func (a *API) registerImage(c *action.Call, in *gen.RegisterImageRequest) (*gen.
 	if err != nil {
 		return nil, err
 	}
+	secure, err := registeredSecureBoot(tags["image"])
+	if err != nil {
+		return nil, err
+	}
 	made, err := RegisterLocalImage(c.Tx, LocalImage{
 		Owner: c.Owner(), Name: ptr.Val(in.Name), Description: ptr.Val(in.Description), Digest: base.Digest, Source: base.Source,
 		SizeBytes: base.SizeBytes, VirtualBytes: base.VirtualBytes, Arch: base.Arch, RootDevice: ptr.Val(in.RootDeviceName),
-		BootMode: mode, TPM: ptr.Val(in.TpmSupport), Tags: tags["image"], Platform: platform,
+		BootMode: mode, SecureBoot: secure, TPM: ptr.Val(in.TpmSupport), Tags: tags["image"], Platform: platform,
 		Requirements: lifecycle.ImageRequirements(base),
 	})
 	if err != nil {

@@ -9,3 +9,11 @@ const (
 	// FirmwareVariables is UEFI with initial variables from the image.
 	FirmwareVariables = "uefi-variables"
 )
+
+// EC2's API cannot say whether an image has Secure Boot, so these tags do.
+const (
+	// TagSecureBoot with the value true makes RegisterImage turn Secure Boot on.
+	TagSecureBoot = "mica:secure-boot"
+	// TagFirmware is not stored. It shows Mica's own clients the Firmware of an image, separated by spaces.
+	TagFirmware = "mica:firmware"
+)

@@ -1,4 +1,4 @@
-// Package image has the commands that create and export images. Those that use the image store's sandbox need Linux. Package ami
+// Package image has the commands that create, copy and export images. Those that use the image store's sandbox need Linux. Package ami
 // finds, lists and deletes images.
 package image
 
@@ -21,9 +21,9 @@ import (
 
 // Command returns `mica image`.
 func Command() *cobra.Command {
-	return cli.Group(&cobra.Command{Use: "image", Short: "Download, build, import, export, list and delete images"},
+	return cli.Group(&cobra.Command{Use: "image", Short: "Download, build, import, export, copy, list and delete images"},
 		imageGetCommand(), imageCatalogCommand(), ami.ListCommand(), ami.ShowCommand(),
-		imageAliasCommand(), ami.DeleteCommand())
+		imageAliasCommand(), imageCopyCommand(), ami.DeleteCommand())
 }
 
 func imageFlags(c *cobra.Command, in *adminapi.Image) {
