@@ -321,6 +321,7 @@ func (a *Agent) Run(ctx context.Context) {
 	wg.Go(func() { a.statusChecks.Run(ctx) })
 	wg.Go(func() { a.shareCPUs(ctx) })
 	wg.Go(func() { a.servePeers(ctx) })
+	wg.Go(func() { a.relaySiteCopies(ctx) })
 	wg.Go(func() { a.consoleLoop.Run(ctx) })
 
 	// Reconcile an instance as soon as the hypervisor reports an event for it. An event without an instance affects all

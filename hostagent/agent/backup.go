@@ -48,6 +48,14 @@ func (s *snapshots) callRepository(ctx context.Context, c *agentpb.RepositoryCal
 		return nil, errNoRepository
 	}
 
+	if c.GetSite() != nil {
+		result, err := s.callSite(ctx, c)
+		if err != nil {
+			return nil, err
+		}
+		return proto.Marshal(result)
+	}
+
 	if c.PeerCopies {
 		c.Place = s.peerCopiesDir()
 		// When space is short, refuse only bulk data (blobs). A backup of the servers' database is still accepted,

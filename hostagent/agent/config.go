@@ -81,6 +81,9 @@ type Config struct {
 	// Blocks serves a snapshot's blocks to a guest whose volume is still being filled from that snapshot. If it is nil,
 	// a snapshot is copied in full before a guest uses the volume.
 	Blocks BlockServer
+	// SiteRelaySocket is where the agent lets Blocks read another site's copy from another host. If it is empty, such a
+	// volume is copied in full before a guest uses it.
+	SiteRelaySocket string
 	// FileServers runs the NFS servers of EFS (Elastic File System) file systems. It is nil on a simulated host.
 	FileServers FileServers
 	// SnapshotDisks reads volumes to make snapshots, and serves snapshots as disks. If it is nil, snapshot.NBD is used,

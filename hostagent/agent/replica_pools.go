@@ -119,10 +119,13 @@ func (s *snapshots) findInPools(ctx context.Context, id string) (r *repository.R
 	return nil, offline
 }
 
-// repositoryFor returns the pool repository with the given ID, or else the host's main snapshot repository. The main
+// repositoryFor returns the pool repository or the site's copy with the given ID, or else the host's main snapshot repository. The main
 // repository is returned even if its ID differs: id may be empty, or may be outdated because that repository has just
 // moved.
 func (s *snapshots) repositoryFor(ctx context.Context, id string) (*repository.Repository, error) {
+	if isSiteCopy(id) {
+		return s.sites.Repository(ctx, id)
+	}
 	r, offline := s.findInPools(ctx, id)
 	if r != nil {
 		return r, nil

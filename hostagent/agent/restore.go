@@ -42,7 +42,7 @@ func (s *snapshots) restore(ctx context.Context, want *agentpb.Volume, into imag
 		return err
 	}
 	return s.readLineage(ctx, want, func(line *repository.Lineage) error {
-		return s.maker.Disks.Serve(ctx, line, want.Snapshot, func(url string) error {
+		return s.maker.Disks.Serve(ctx, line, folderOf(want), func(url string) error {
 			spec.URL = url
 			return into.Create(ctx, spec)
 		})

@@ -293,6 +293,14 @@ func (s *snapshots) prepareFile(ctx context.Context, volume string, g snapshot.G
 // sourceUnreachable reports whether this host cannot reach the repository (snapshot storage) from which a volume is
 // still being filled.
 func (s *snapshots) sourceUnreachable(ctx context.Context, want *agentpb.Volume) bool {
+	if s.a.readsThroughRelay(want) {
+		_, done, err := s.openPeer(ctx, want.SnapshotAt)
+		if err == nil {
+			done()
+		}
+		return err != nil
+	}
+
 	r, err := s.repositoryFor(ctx, want.SnapshotRepository)
 	if err == nil {
 		err = r.Reach(ctx)

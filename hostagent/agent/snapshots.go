@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/hostagent/storage/snapshot"
 	"github.com/micacloud/mica/imagestore/repository"
+	"github.com/micacloud/mica/imagestore/sitestore"
 	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/base/longlock"
 	"github.com/micacloud/mica/internal/base/loop"
@@ -29,6 +30,7 @@ type snapshots struct {
 	maker      *snapshot.Maker  // reads volumes and writes snapshots; nil on a simulated host
 	relocateMu longlock.RWMutex // write-locked while the repository moves to another location
 	place      *snapshot.Place  // where the repository is; a simulated host stores only blocks that users upload there
+	sites      *sitestore.Host  // the copies of other sites
 	// loop is the work queue that calls reconcile.
 	loop *loop.Loop[string]
 
@@ -58,6 +60,7 @@ func newSnapshots(a *Agent) *snapshots {
 		busy: map[string]time.Time{}, preempted: map[string]bool{}, collected: map[string]*agentpb.Line{},
 	}
 
+	s.sites = newSiteHost(a.cfg.DataDir)
 	if a.cfg.Images != nil {
 		dir := filepath.Join(a.cfg.DataDir, "agent")
 		s.place = &snapshot.Place{

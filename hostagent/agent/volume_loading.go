@@ -71,7 +71,8 @@ func (l *volumeLoader) loadsLazily(want *agentpb.Volume) bool {
 	if arrivesAsOverlay(want) {
 		return l.supported()
 	}
-	if !l.supported() || (want.Loading && want.SnapshotAt == nil && !want.Fetch && !want.Cd && want.FileServer == nil && l.a.cfg.UseVolumesWhileLoading && !l.a.cfg.Images.InCeph(want.Id)) {
+	nearby := want.SnapshotAt == nil || l.a.readsThroughRelay(want)
+	if !l.supported() || (want.Loading && nearby && !want.Fetch && !want.Cd && want.FileServer == nil && l.a.cfg.UseVolumesWhileLoading && !l.a.cfg.Images.InCeph(want.Id)) {
 		return l.supported()
 	}
 	// The file may be incomplete although the servers do not know that, for example after they were restored from a
@@ -165,7 +166,7 @@ func (l *volumeLoader) prepareOpen(ctx context.Context, want *agentpb.Volume) er
 // checkSnapshot opens a volume's snapshot, so that any problem with it is reported before a guest starts.
 func (l *volumeLoader) checkSnapshot(ctx context.Context, want *agentpb.Volume) error {
 	return l.a.snapshots.asBootFailure(want, l.a.snapshots.readLineage(ctx, want, func(line *repository.Lineage) error {
-		_, err := line.Manifest(ctx, want.Snapshot)
+		_, err := line.Manifest(ctx, folderOf(want))
 		return err
 	}))
 }
@@ -173,8 +174,8 @@ func (l *volumeLoader) checkSnapshot(ctx context.Context, want *agentpb.Volume) 
 // serve tells the block server to serve a volume's snapshot, on one socket for the guest's QEMU and on another for the
 // host's tools.
 func (l *volumeLoader) serve(ctx context.Context, want *agentpb.Volume) error {
-	r, err := l.a.snapshots.repositoryFor(ctx, want.SnapshotRepository)
-	if err != nil {
+	d := blockserver.Disk{Name: want.Id, Sockets: []string{l.a.cfg.Blocks.Socket(want.Id)}}
+	if err := l.a.snapshots.locateSnapshot(ctx, want, &d); err != nil {
 		return err
 	}
 	key, err := l.a.snapshotKey(ctx, want.Snapshot, want.SnapshotKey)
@@ -182,7 +183,7 @@ func (l *volumeLoader) serve(ctx context.Context, want *agentpb.Volume) error {
 		return err
 	}
 
-	d := blockserver.Disk{Name: want.Id, Sockets: []string{l.a.cfg.Blocks.Socket(want.Id)}, Location: r.String(), Repository: r.ID, Snapshot: want.Snapshot, Key: key}
+	d.Key = key
 	if want.InstanceId != "" {
 		socket, err := l.a.cfg.Hypervisor.(hypervisor.DiskLoader).DiskSocket(ctx, want.InstanceId, want.Id)
 		if err != nil {

@@ -59,7 +59,7 @@ func (s *snapshots) restoreFirmware(ctx context.Context, want *agentpb.Volume) e
 // extraFilesOf returns the extra files, such as UEFI variables, that are stored in a volume's source snapshot.
 func (s *snapshots) extraFilesOf(ctx context.Context, want *agentpb.Volume) (files map[string][]byte, err error) {
 	err = s.readLineage(ctx, want, func(line *repository.Lineage) error {
-		files, err = line.Files(ctx, want.Snapshot)
+		files, err = line.Files(ctx, folderOf(want))
 		return err
 	})
 	return files, err

@@ -31,9 +31,13 @@ func (l *Lineage) Disk(ctx context.Context, snapshot string, cache *Cache) (*Dis
 // Size returns the size of the disk in bytes.
 func (d *Disk) Size() int64 { return d.m.Size }
 
+// cacheKey returns the key of a blob in the cache. Another site chooses the names in its copy, and must not reach the cached
+// blocks of this cloud's snapshots by repeating their names.
+func (d *Disk) cacheKey(name string) string { return d.lineage.ID + "\x00" + name }
+
 // piece returns part p of the snapshot's block map, which says which snapshot's folder holds each block.
 func (d *Disk) piece(p int64) (*piece, error) {
-	e := d.cache.get(pieceName(d.snapshot, p), func() (content, error) {
+	e := d.cache.get(d.cacheKey(pieceName(d.snapshot, p)), func() (content, error) {
 		x, err := d.lineage.piece(d.ctx, d.snapshot, d.m, p)
 		return content{piece: x}, err
 	})
@@ -45,7 +49,7 @@ func (d *Disk) piece(p int64) (*piece, error) {
 // must be the piece of the block map that covers it.
 func (d *Disk) block(x *piece, i int64) *cacheEntry {
 	name := blockName(x.owners[x.owner[i%d.m.Span]-1], i/d.m.Span, i%d.m.Span)
-	return d.cache.get(name, func() (c content, err error) {
+	return d.cache.get(d.cacheKey(name), func() (c content, err error) {
 		if d.m.Block == BlockSize {
 			c.buf = newBuffer()
 			c.block = c.buf[:0]

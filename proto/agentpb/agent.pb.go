@@ -5403,7 +5403,8 @@ type Volume struct {
 	SecureBoot        bool `protobuf:"varint,1402,opt,name=secure_boot,json=secureBoot,proto3" json:"secure_boot,omitempty"` // with snapshot_variables: the instance requires it, and variables without its keys are not used
 	// snapshot_at is set if the snapshot is in another host's repository. All of it is then fetched before the volume is used.
 	SnapshotAt         *PeerRepository `protobuf:"bytes,1300,opt,name=snapshot_at,json=snapshotAt,proto3" json:"snapshot_at,omitempty"`
-	SnapshotRepository string          `protobuf:"bytes,2500,opt,name=snapshot_repository,json=snapshotRepository,proto3" json:"snapshot_repository,omitempty"` // set if the snapshot is a replica, which may be in a pool
+	SnapshotRepository string          `protobuf:"bytes,2500,opt,name=snapshot_repository,json=snapshotRepository,proto3" json:"snapshot_repository,omitempty"` // set if the snapshot is a replica, which may be in a pool, or is in another site's copy
+	SnapshotFolder     string          `protobuf:"bytes,2690,opt,name=snapshot_folder,json=snapshotFolder,proto3" json:"snapshot_folder,omitempty"`             // the snapshot's name in another site's copy
 	// replaces is the root volume that this volume replaces. If this volume has no TPM state, it inherits the old volume's.
 	Replaces string       `protobuf:"bytes,1301,opt,name=replaces,proto3" json:"replaces,omitempty"`
 	Missing  bool         `protobuf:"varint,1302,opt,name=missing,proto3" json:"missing,omitempty"` // the servers have received a report that the file is missing
@@ -5609,6 +5610,13 @@ func (x *Volume) GetSnapshotAt() *PeerRepository {
 func (x *Volume) GetSnapshotRepository() string {
 	if x != nil {
 		return x.SnapshotRepository
+	}
+	return ""
+}
+
+func (x *Volume) GetSnapshotFolder() string {
+	if x != nil {
+		return x.SnapshotFolder
 	}
 	return ""
 }
@@ -16642,7 +16650,7 @@ const file_agent_proto_rawDesc = "" +
 	"\vAddressMeta\x12\x1d\n" +
 	"\n" +
 	"private_ip\x18\x01 \x01(\tR\tprivateIp\x12\x1b\n" +
-	"\tpublic_ip\x18\x02 \x01(\tR\bpublicIp\"\xb5\b\n" +
+	"\tpublic_ip\x18\x02 \x01(\tR\bpublicIp\"\xdf\b\n" +
 	"\x06Volume\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12!\n" +
 	"\fimage_digest\x18\x02 \x01(\tR\vimageDigest\x12\x19\n" +
@@ -16670,7 +16678,8 @@ const file_agent_proto_rawDesc = "" +
 	"\vsnapshot_at\x18\x94\n" +
 	" \x01(\v2\x1d.mica.agent.v1.PeerRepositoryR\n" +
 	"snapshotAt\x120\n" +
-	"\x13snapshot_repository\x18\xc4\x13 \x01(\tR\x12snapshotRepository\x12\x1b\n" +
+	"\x13snapshot_repository\x18\xc4\x13 \x01(\tR\x12snapshotRepository\x12(\n" +
+	"\x0fsnapshot_folder\x18\x82\x15 \x01(\tR\x0esnapshotFolder\x12\x1b\n" +
 	"\breplaces\x18\x95\n" +
 	" \x01(\tR\breplaces\x12\x19\n" +
 	"\amissing\x18\x96\n" +

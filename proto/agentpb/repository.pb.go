@@ -253,6 +253,7 @@ type RepositoryCall struct {
 	//	*RepositoryCall_GetBlob
 	//	*RepositoryCall_ListBlobs
 	//	*RepositoryCall_DeleteBlobs
+	//	*RepositoryCall_Site_
 	Operation     isRepositoryCall_Operation `protobuf_oneof:"operation"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -431,6 +432,15 @@ func (x *RepositoryCall) GetDeleteBlobs() *RepositoryCall_Blobs {
 	return nil
 }
 
+func (x *RepositoryCall) GetSite() *RepositoryCall_Site {
+	if x != nil {
+		if x, ok := x.Operation.(*RepositoryCall_Site_); ok {
+			return x.Site
+		}
+	}
+	return nil
+}
+
 type isRepositoryCall_Operation interface {
 	isRepositoryCall_Operation()
 }
@@ -484,6 +494,10 @@ type RepositoryCall_DeleteBlobs struct {
 	DeleteBlobs *RepositoryCall_Blobs `protobuf:"bytes,15,opt,name=delete_blobs,json=deleteBlobs,proto3,oneof"`
 }
 
+type RepositoryCall_Site_ struct {
+	Site *RepositoryCall_Site `protobuf:"bytes,2600,opt,name=site,proto3,oneof"` // needs the host feature "sites"
+}
+
 func (*RepositoryCall_Inspect_) isRepositoryCall_Operation() {}
 
 func (*RepositoryCall_Claim_) isRepositoryCall_Operation() {}
@@ -508,6 +522,8 @@ func (*RepositoryCall_ListBlobs) isRepositoryCall_Operation() {}
 
 func (*RepositoryCall_DeleteBlobs) isRepositoryCall_Operation() {}
 
+func (*RepositoryCall_Site_) isRepositoryCall_Operation() {}
+
 type RepositoryResult struct {
 	state        protoimpl.MessageState `protogen:"open.v1"`
 	Id           string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
@@ -517,9 +533,10 @@ type RepositoryResult struct {
 	Sealed       []byte                 `protobuf:"bytes,5,opt,name=sealed,proto3" json:"sealed,omitempty"`
 	// damage says what is missing or altered. Other failures are errors of the command.
 	Damage        string   `protobuf:"bytes,6,opt,name=damage,proto3" json:"damage,omitempty"`
-	Read          int64    `protobuf:"varint,7,opt,name=read,proto3" json:"read,omitempty"`       // bytes
-	Skipped       bool     `protobuf:"varint,8,opt,name=skipped,proto3" json:"skipped,omitempty"` // some blocks were listed and not read
-	Names         []string `protobuf:"bytes,9,rep,name=names,proto3" json:"names,omitempty"`      // of list_blobs
+	Read          int64    `protobuf:"varint,7,opt,name=read,proto3" json:"read,omitempty"`                              // bytes
+	Skipped       bool     `protobuf:"varint,8,opt,name=skipped,proto3" json:"skipped,omitempty"`                        // some blocks were listed and not read
+	Names         []string `protobuf:"bytes,9,rep,name=names,proto3" json:"names,omitempty"`                             // of list_blobs
+	SiteReply     []byte   `protobuf:"bytes,2600,opt,name=site_reply,json=siteReply,proto3" json:"site_reply,omitempty"` // a Reply of package sitecopy as JSON; its blob is in sealed
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -617,6 +634,66 @@ func (x *RepositoryResult) GetNames() []string {
 	return nil
 }
 
+func (x *RepositoryResult) GetSiteReply() []byte {
+	if x != nil {
+		return x.SiteReply
+	}
+	return nil
+}
+
+// Site is an operation on the copies of another site, or on this repository for sending a copy.
+type RepositoryCall_Site struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Request       []byte                 `protobuf:"bytes,1,opt,name=request,proto3" json:"request,omitempty"` // a Request of package sitecopy as JSON
+	Blob          []byte                 `protobuf:"bytes,2,opt,name=blob,proto3" json:"blob,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RepositoryCall_Site) Reset() {
+	*x = RepositoryCall_Site{}
+	mi := &file_repository_proto_msgTypes[6]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RepositoryCall_Site) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RepositoryCall_Site) ProtoMessage() {}
+
+func (x *RepositoryCall_Site) ProtoReflect() protoreflect.Message {
+	mi := &file_repository_proto_msgTypes[6]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RepositoryCall_Site.ProtoReflect.Descriptor instead.
+func (*RepositoryCall_Site) Descriptor() ([]byte, []int) {
+	return file_repository_proto_rawDescGZIP(), []int{3, 0}
+}
+
+func (x *RepositoryCall_Site) GetRequest() []byte {
+	if x != nil {
+		return x.Request
+	}
+	return nil
+}
+
+func (x *RepositoryCall_Site) GetBlob() []byte {
+	if x != nil {
+		return x.Blob
+	}
+	return nil
+}
+
 // Blob is a part of a bucket's backup. The server encrypts it.
 type RepositoryCall_Blob struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -629,7 +706,7 @@ type RepositoryCall_Blob struct {
 
 func (x *RepositoryCall_Blob) Reset() {
 	*x = RepositoryCall_Blob{}
-	mi := &file_repository_proto_msgTypes[6]
+	mi := &file_repository_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -641,7 +718,7 @@ func (x *RepositoryCall_Blob) String() string {
 func (*RepositoryCall_Blob) ProtoMessage() {}
 
 func (x *RepositoryCall_Blob) ProtoReflect() protoreflect.Message {
-	mi := &file_repository_proto_msgTypes[6]
+	mi := &file_repository_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -654,7 +731,7 @@ func (x *RepositoryCall_Blob) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Blob.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Blob) Descriptor() ([]byte, []int) {
-	return file_repository_proto_rawDescGZIP(), []int{3, 0}
+	return file_repository_proto_rawDescGZIP(), []int{3, 1}
 }
 
 func (x *RepositoryCall_Blob) GetFolder() string {
@@ -688,7 +765,7 @@ type RepositoryCall_Blobs struct {
 
 func (x *RepositoryCall_Blobs) Reset() {
 	*x = RepositoryCall_Blobs{}
-	mi := &file_repository_proto_msgTypes[7]
+	mi := &file_repository_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -700,7 +777,7 @@ func (x *RepositoryCall_Blobs) String() string {
 func (*RepositoryCall_Blobs) ProtoMessage() {}
 
 func (x *RepositoryCall_Blobs) ProtoReflect() protoreflect.Message {
-	mi := &file_repository_proto_msgTypes[7]
+	mi := &file_repository_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -713,7 +790,7 @@ func (x *RepositoryCall_Blobs) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Blobs.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Blobs) Descriptor() ([]byte, []int) {
-	return file_repository_proto_rawDescGZIP(), []int{3, 1}
+	return file_repository_proto_rawDescGZIP(), []int{3, 2}
 }
 
 func (x *RepositoryCall_Blobs) GetFolder() string {
@@ -741,7 +818,7 @@ type RepositoryCall_Inspect struct {
 
 func (x *RepositoryCall_Inspect) Reset() {
 	*x = RepositoryCall_Inspect{}
-	mi := &file_repository_proto_msgTypes[8]
+	mi := &file_repository_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -753,7 +830,7 @@ func (x *RepositoryCall_Inspect) String() string {
 func (*RepositoryCall_Inspect) ProtoMessage() {}
 
 func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
-	mi := &file_repository_proto_msgTypes[8]
+	mi := &file_repository_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -766,7 +843,7 @@ func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Inspect.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Inspect) Descriptor() ([]byte, []int) {
-	return file_repository_proto_rawDescGZIP(), []int{3, 2}
+	return file_repository_proto_rawDescGZIP(), []int{3, 3}
 }
 
 func (x *RepositoryCall_Inspect) GetCreate() bool {
@@ -793,7 +870,7 @@ type RepositoryCall_Claim struct {
 
 func (x *RepositoryCall_Claim) Reset() {
 	*x = RepositoryCall_Claim{}
-	mi := &file_repository_proto_msgTypes[9]
+	mi := &file_repository_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -805,7 +882,7 @@ func (x *RepositoryCall_Claim) String() string {
 func (*RepositoryCall_Claim) ProtoMessage() {}
 
 func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
-	mi := &file_repository_proto_msgTypes[9]
+	mi := &file_repository_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -818,7 +895,7 @@ func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Claim.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Claim) Descriptor() ([]byte, []int) {
-	return file_repository_proto_rawDescGZIP(), []int{3, 3}
+	return file_repository_proto_rawDescGZIP(), []int{3, 4}
 }
 
 func (x *RepositoryCall_Claim) GetPrevious() string {
@@ -838,7 +915,7 @@ type RepositoryCall_PutState struct {
 
 func (x *RepositoryCall_PutState) Reset() {
 	*x = RepositoryCall_PutState{}
-	mi := &file_repository_proto_msgTypes[10]
+	mi := &file_repository_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -850,7 +927,7 @@ func (x *RepositoryCall_PutState) String() string {
 func (*RepositoryCall_PutState) ProtoMessage() {}
 
 func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
-	mi := &file_repository_proto_msgTypes[10]
+	mi := &file_repository_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -863,7 +940,7 @@ func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_PutState.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_PutState) Descriptor() ([]byte, []int) {
-	return file_repository_proto_rawDescGZIP(), []int{3, 4}
+	return file_repository_proto_rawDescGZIP(), []int{3, 5}
 }
 
 func (x *RepositoryCall_PutState) GetName() string {
@@ -890,7 +967,7 @@ type RepositoryCall_Delete struct {
 
 func (x *RepositoryCall_Delete) Reset() {
 	*x = RepositoryCall_Delete{}
-	mi := &file_repository_proto_msgTypes[11]
+	mi := &file_repository_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -902,7 +979,7 @@ func (x *RepositoryCall_Delete) String() string {
 func (*RepositoryCall_Delete) ProtoMessage() {}
 
 func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
-	mi := &file_repository_proto_msgTypes[11]
+	mi := &file_repository_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -915,7 +992,7 @@ func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Delete.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Delete) Descriptor() ([]byte, []int) {
-	return file_repository_proto_rawDescGZIP(), []int{3, 5}
+	return file_repository_proto_rawDescGZIP(), []int{3, 6}
 }
 
 func (x *RepositoryCall_Delete) GetStates() []string {
@@ -946,7 +1023,7 @@ type RepositoryCall_Check struct {
 
 func (x *RepositoryCall_Check) Reset() {
 	*x = RepositoryCall_Check{}
-	mi := &file_repository_proto_msgTypes[12]
+	mi := &file_repository_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -958,7 +1035,7 @@ func (x *RepositoryCall_Check) String() string {
 func (*RepositoryCall_Check) ProtoMessage() {}
 
 func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_repository_proto_msgTypes[12]
+	mi := &file_repository_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -971,7 +1048,7 @@ func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Check.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Check) Descriptor() ([]byte, []int) {
-	return file_repository_proto_rawDescGZIP(), []int{3, 6}
+	return file_repository_proto_rawDescGZIP(), []int{3, 7}
 }
 
 func (x *RepositoryCall_Check) GetFolder() string {
@@ -1022,7 +1099,7 @@ type RepositoryCall_StoreImage struct {
 
 func (x *RepositoryCall_StoreImage) Reset() {
 	*x = RepositoryCall_StoreImage{}
-	mi := &file_repository_proto_msgTypes[13]
+	mi := &file_repository_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1034,7 +1111,7 @@ func (x *RepositoryCall_StoreImage) String() string {
 func (*RepositoryCall_StoreImage) ProtoMessage() {}
 
 func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
-	mi := &file_repository_proto_msgTypes[13]
+	mi := &file_repository_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1047,7 +1124,7 @@ func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_StoreImage.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_StoreImage) Descriptor() ([]byte, []int) {
-	return file_repository_proto_rawDescGZIP(), []int{3, 7}
+	return file_repository_proto_rawDescGZIP(), []int{3, 8}
 }
 
 func (x *RepositoryCall_StoreImage) GetDigest() string {
@@ -1091,7 +1168,7 @@ type RepositoryCall_Mirror struct {
 
 func (x *RepositoryCall_Mirror) Reset() {
 	*x = RepositoryCall_Mirror{}
-	mi := &file_repository_proto_msgTypes[14]
+	mi := &file_repository_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1103,7 +1180,7 @@ func (x *RepositoryCall_Mirror) String() string {
 func (*RepositoryCall_Mirror) ProtoMessage() {}
 
 func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
-	mi := &file_repository_proto_msgTypes[14]
+	mi := &file_repository_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1116,7 +1193,7 @@ func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Mirror.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Mirror) Descriptor() ([]byte, []int) {
-	return file_repository_proto_rawDescGZIP(), []int{3, 8}
+	return file_repository_proto_rawDescGZIP(), []int{3, 9}
 }
 
 func (x *RepositoryCall_Mirror) GetPlace() string {
@@ -1170,7 +1247,7 @@ const file_repository_proto_rawDesc = "" +
 	"FolderDisk\x12\x14\n" +
 	"\x05local\x18\x01 \x01(\bR\x05local\x12\x1e\n" +
 	"\vin_data_dir\x18\x02 \x01(\bR\tinDataDir\x12%\n" +
-	"\x0eserver_address\x18\x03 \x01(\tR\rserverAddress\"\x95\f\n" +
+	"\x0eserver_address\x18\x03 \x01(\tR\rserverAddress\"\x86\r\n" +
 	"\x0eRepositoryCall\x12\x14\n" +
 	"\x05place\x18\x01 \x01(\tR\x05place\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\tR\x02id\x12\x14\n" +
@@ -1191,7 +1268,11 @@ const file_repository_proto_rawDesc = "" +
 	"\bget_blob\x18\r \x01(\v2\".mica.agent.v1.RepositoryCall.BlobH\x00R\agetBlob\x12D\n" +
 	"\n" +
 	"list_blobs\x18\x0e \x01(\v2#.mica.agent.v1.RepositoryCall.BlobsH\x00R\tlistBlobs\x12H\n" +
-	"\fdelete_blobs\x18\x0f \x01(\v2#.mica.agent.v1.RepositoryCall.BlobsH\x00R\vdeleteBlobs\x1aJ\n" +
+	"\fdelete_blobs\x18\x0f \x01(\v2#.mica.agent.v1.RepositoryCall.BlobsH\x00R\vdeleteBlobs\x129\n" +
+	"\x04site\x18\xa8\x14 \x01(\v2\".mica.agent.v1.RepositoryCall.SiteH\x00R\x04site\x1a4\n" +
+	"\x04Site\x12\x18\n" +
+	"\arequest\x18\x01 \x01(\fR\arequest\x12\x12\n" +
+	"\x04blob\x18\x02 \x01(\fR\x04blob\x1aJ\n" +
 	"\x04Blob\x12\x16\n" +
 	"\x06folder\x18\x01 \x01(\tR\x06folder\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x16\n" +
@@ -1227,7 +1308,7 @@ const file_repository_proto_rawDesc = "" +
 	"\x02id\x18\x02 \x01(\tR\x02id\x12\x18\n" +
 	"\afolders\x18\x03 \x03(\tR\afolders\x12\x12\n" +
 	"\x04keep\x18\x04 \x03(\tR\x04keepB\v\n" +
-	"\toperation\"\xe9\x01\n" +
+	"\toperation\"\x89\x02\n" +
 	"\x10RepositoryResult\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x14\n" +
 	"\x05owner\x18\x02 \x01(\tR\x05owner\x12\x16\n" +
@@ -1237,7 +1318,9 @@ const file_repository_proto_rawDesc = "" +
 	"\x06damage\x18\x06 \x01(\tR\x06damage\x12\x12\n" +
 	"\x04read\x18\a \x01(\x03R\x04read\x12\x18\n" +
 	"\askipped\x18\b \x01(\bR\askipped\x12\x14\n" +
-	"\x05names\x18\t \x03(\tR\x05namesB)Z'github.com/micacloud/mica/proto/agentpbb\x06proto3"
+	"\x05names\x18\t \x03(\tR\x05names\x12\x1e\n" +
+	"\n" +
+	"site_reply\x18\xa8\x14 \x01(\fR\tsiteReplyB)Z'github.com/micacloud/mica/proto/agentpbb\x06proto3"
 
 var (
 	file_repository_proto_rawDescOnce sync.Once
@@ -1251,7 +1334,7 @@ func file_repository_proto_rawDescGZIP() []byte {
 	return file_repository_proto_rawDescData
 }
 
-var file_repository_proto_msgTypes = make([]protoimpl.MessageInfo, 15)
+var file_repository_proto_msgTypes = make([]protoimpl.MessageInfo, 16)
 var file_repository_proto_goTypes = []any{
 	(*UseRepository)(nil),             // 0: mica.agent.v1.UseRepository
 	(*RepositoryUsed)(nil),            // 1: mica.agent.v1.RepositoryUsed
@@ -1259,35 +1342,37 @@ var file_repository_proto_goTypes = []any{
 	(*RepositoryCall)(nil),            // 3: mica.agent.v1.RepositoryCall
 	(*RepositoryResult)(nil),          // 4: mica.agent.v1.RepositoryResult
 	nil,                               // 5: mica.agent.v1.RepositoryUsed.LeftEntry
-	(*RepositoryCall_Blob)(nil),       // 6: mica.agent.v1.RepositoryCall.Blob
-	(*RepositoryCall_Blobs)(nil),      // 7: mica.agent.v1.RepositoryCall.Blobs
-	(*RepositoryCall_Inspect)(nil),    // 8: mica.agent.v1.RepositoryCall.Inspect
-	(*RepositoryCall_Claim)(nil),      // 9: mica.agent.v1.RepositoryCall.Claim
-	(*RepositoryCall_PutState)(nil),   // 10: mica.agent.v1.RepositoryCall.PutState
-	(*RepositoryCall_Delete)(nil),     // 11: mica.agent.v1.RepositoryCall.Delete
-	(*RepositoryCall_Check)(nil),      // 12: mica.agent.v1.RepositoryCall.Check
-	(*RepositoryCall_StoreImage)(nil), // 13: mica.agent.v1.RepositoryCall.StoreImage
-	(*RepositoryCall_Mirror)(nil),     // 14: mica.agent.v1.RepositoryCall.Mirror
+	(*RepositoryCall_Site)(nil),       // 6: mica.agent.v1.RepositoryCall.Site
+	(*RepositoryCall_Blob)(nil),       // 7: mica.agent.v1.RepositoryCall.Blob
+	(*RepositoryCall_Blobs)(nil),      // 8: mica.agent.v1.RepositoryCall.Blobs
+	(*RepositoryCall_Inspect)(nil),    // 9: mica.agent.v1.RepositoryCall.Inspect
+	(*RepositoryCall_Claim)(nil),      // 10: mica.agent.v1.RepositoryCall.Claim
+	(*RepositoryCall_PutState)(nil),   // 11: mica.agent.v1.RepositoryCall.PutState
+	(*RepositoryCall_Delete)(nil),     // 12: mica.agent.v1.RepositoryCall.Delete
+	(*RepositoryCall_Check)(nil),      // 13: mica.agent.v1.RepositoryCall.Check
+	(*RepositoryCall_StoreImage)(nil), // 14: mica.agent.v1.RepositoryCall.StoreImage
+	(*RepositoryCall_Mirror)(nil),     // 15: mica.agent.v1.RepositoryCall.Mirror
 }
 var file_repository_proto_depIdxs = []int32{
 	5,  // 0: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
 	2,  // 1: mica.agent.v1.RepositoryUsed.disk:type_name -> mica.agent.v1.FolderDisk
-	8,  // 2: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
-	9,  // 3: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
-	10, // 4: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
-	11, // 5: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
-	12, // 6: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
-	13, // 7: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
-	14, // 8: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
-	6,  // 9: mica.agent.v1.RepositoryCall.put_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
-	6,  // 10: mica.agent.v1.RepositoryCall.get_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
-	7,  // 11: mica.agent.v1.RepositoryCall.list_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
-	7,  // 12: mica.agent.v1.RepositoryCall.delete_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
-	13, // [13:13] is the sub-list for method output_type
-	13, // [13:13] is the sub-list for method input_type
-	13, // [13:13] is the sub-list for extension type_name
-	13, // [13:13] is the sub-list for extension extendee
-	0,  // [0:13] is the sub-list for field type_name
+	9,  // 2: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
+	10, // 3: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
+	11, // 4: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
+	12, // 5: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
+	13, // 6: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
+	14, // 7: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
+	15, // 8: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
+	7,  // 9: mica.agent.v1.RepositoryCall.put_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
+	7,  // 10: mica.agent.v1.RepositoryCall.get_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
+	8,  // 11: mica.agent.v1.RepositoryCall.list_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
+	8,  // 12: mica.agent.v1.RepositoryCall.delete_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
+	6,  // 13: mica.agent.v1.RepositoryCall.site:type_name -> mica.agent.v1.RepositoryCall.Site
+	14, // [14:14] is the sub-list for method output_type
+	14, // [14:14] is the sub-list for method input_type
+	14, // [14:14] is the sub-list for extension type_name
+	14, // [14:14] is the sub-list for extension extendee
+	0,  // [0:14] is the sub-list for field type_name
 }
 
 func init() { file_repository_proto_init() }
@@ -1308,6 +1393,7 @@ func file_repository_proto_init() {
 		(*RepositoryCall_GetBlob)(nil),
 		(*RepositoryCall_ListBlobs)(nil),
 		(*RepositoryCall_DeleteBlobs)(nil),
+		(*RepositoryCall_Site_)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
@@ -1315,7 +1401,7 @@ func file_repository_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_repository_proto_rawDesc), len(file_repository_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   15,
+			NumMessages:   16,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -233,6 +233,7 @@ func (h *agentProcess) configs(ctx context.Context, cfg *settings.Config, log *s
 	driver := openDriver(cfg, log, host, base.Topology)
 	h.close = driver.Close
 	base.Hypervisor, base.Images, base.Metrics, base.Blocks, base.UseVolumesWhileLoading = driver, h.images, l.metrics, blockServer(cfg.RunDir), cfg.VolumesAtOnce
+	base.SiteRelaySocket = filepath.Join(blocksFolder(cfg.RunDir), "site-relay")
 	base.GuestMetrics = cfg.GuestMetrics
 	base.Devices = hostdev.Linux{}
 	base.Drives = smart.NewReader().Read

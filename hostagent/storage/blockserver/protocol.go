@@ -9,7 +9,8 @@ type Disk struct {
 	// Open lists the Sockets that a guest's QEMU connects to. QEMU runs as another user.
 	Open []string
 
-	Location   string // of the repository, as the agent has it
+	Location   string // of the repository, as the agent has it; for another site's copy, the directory of its store
+	Relay      string // instead of Location: the socket through which the agent reads another host's repository
 	Repository string // its id
 	Snapshot   string
 	Key        []byte // encrypts the snapshot's blocks

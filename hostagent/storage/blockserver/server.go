@@ -168,11 +168,8 @@ func (s *Server) serve(ctx context.Context, want Disk) (problem string, err erro
 func (s *Server) open(ctx context.Context, want Disk) (*repository.Disk, error) {
 	r := s.repositories[want.Location+" "+want.Repository]
 	if r == nil {
-		blobs, err := repository.At(want.Location)
-		if err != nil {
-			return nil, err
-		}
-		if r, err = repository.Open(ctx, blobs, want.Repository); err != nil {
+		var err error
+		if r, err = want.OpenRepository(ctx); err != nil {
 			return nil, err
 		}
 		s.repositories[want.Location+" "+want.Repository] = r

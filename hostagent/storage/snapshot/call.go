@@ -88,6 +88,11 @@ func (c Caller) change(ctx context.Context, r *repository.Repository, call *agen
 // stores has the Blobs of each place, so that the calls of a backup share the connections to a bucket.
 var stores sync.Map
 
+// OpenAt opens the repository with an ID at a place.
+func OpenAt(ctx context.Context, place, id string) (*repository.Repository, error) {
+	return openAt(repository.WithShortRetries(ctx), place, id, false)
+}
+
 // openAt opens a repository, which also checks that it still exists.
 func openAt(ctx context.Context, place, id string, create bool) (_ *repository.Repository, err error) {
 	blobs, err := repository.At(place)

@@ -226,11 +226,7 @@ func (m *Machine) BlockServer() BlockServer { return BlockServer{m} }
 
 // Serve implements agent.BlockServer.
 func (b BlockServer) Serve(ctx context.Context, d blockserver.Disk) (problem string, err error) {
-	blobs, err := repository.At(d.Location)
-	if err != nil {
-		return "", err
-	}
-	r, err := repository.Open(ctx, blobs, d.Repository)
+	r, err := d.OpenRepository(ctx)
 	if err != nil {
 		return "", err
 	}
