@@ -22,6 +22,7 @@ import (
 	"github.com/micacloud/mica/controlplane/monitor/problem"
 	"github.com/micacloud/mica/controlplane/selftest"
 	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/site"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/controlplane/tenancy/billing/advice"
@@ -98,6 +99,7 @@ type API struct {
 	Backups     *backup.Service
 	Maintenance *maintenance.Service
 	SelfTests   *selftest.Service
+	Sites       *site.Service
 	// Services has the actions that the operator runs in other accounts.
 	Services *kit.Env
 	// ConsoleURL returns the web console's address, and whether other machines can reach it. It may be nil.
@@ -163,6 +165,7 @@ func (a *API) Register(handle func(pattern string, h http.HandlerFunc)) {
 	handle("GET /v1/endpoints/{id}/tunnel", a.tunnel)
 	handle("GET /v1/ssm-sessions/{id}/channel", a.sessionChannel)
 	a.registerBackups(handle)
+	a.registerSites(handle)
 	a.registerSSO(handle)
 	a.registerBuckets(handle)
 	a.registerCosts(handle)

@@ -33,6 +33,7 @@ const (
 func (a *API) ProblemSources() []problem.Source {
 	own := []problem.Source{
 		a.downHostProblems, hostProblems, cephProblems, a.operatorJobProblems, a.unprotectedData, replicaProblems, a.Backups.ProblemSource,
+		a.Sites.ProblemSource,
 	}
 	return append(own, a.Services.Problems()...)
 }

@@ -22,6 +22,7 @@ import (
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
 	"github.com/micacloud/mica/controlplane/monitor/problem/announce"
 	"github.com/micacloud/mica/controlplane/services"
+	"github.com/micacloud/mica/controlplane/site"
 	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/tenancy/billing/ledger"
 	"github.com/micacloud/mica/controlplane/tenancy/classes"
@@ -35,6 +36,7 @@ type Parts struct {
 	Sealer      *cluster.Sealer
 	Trails      *trail.Deliverer
 	Backups     *backup.Service
+	Sites       *site.Service
 	Maintenance *maintenance.Service
 	Announcer   *announce.Announcer
 
@@ -87,6 +89,9 @@ func (s *Server) loopGroups(p Parts) [][]reconcile.Loop {
 	}
 	if p.Backups != nil {
 		groups = append(groups, p.Backups.Loops())
+	}
+	if p.Sites != nil {
+		groups = append(groups, p.Sites.Loops())
 	}
 	return groups
 }

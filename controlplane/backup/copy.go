@@ -70,13 +70,7 @@ func (s *Service) copyNewest(ctx context.Context) error {
 	s.copying.Lock()
 	defer s.copying.Unlock()
 	v, begun := s.DB.Stale(), s.now()
-	p := Plan(v)
-	var b *model.Backup
-	for _, x := range newestFirst(v) {
-		if b == nil && holdsData(x) && x.Record != "" && x.Damage == "" && x.Repository == p.Repository {
-			b = x
-		}
-	}
+	p, b := Plan(v), NewestToCopy(v)
 	if b == nil || p.Copy.Place == "" || (p.Copy.Backup == b.ID && p.Copy.Trouble == "") {
 		return nil
 	}
@@ -115,7 +109,7 @@ func (s *Service) mirror(ctx context.Context, v store.View, p *model.BackupPlan,
 	}
 	in := &agentpb.RepositoryCall_Mirror{Place: to.place, Id: to.id}
 	for x := range store.Snapshots.List(v) {
-		if x.Repository == p.Repository && !x.Completed.IsZero() && x.Replica == "" { // later snapshots need the blocks of deleted ones
+		if isCopied(p, x) {
 			in.Folders = append(in.Folders, x.ID)
 		} else { // after the main repository was lost, only the copy has its snapshots
 			in.Keep = append(in.Keep, x.ID)

@@ -239,11 +239,7 @@ func retrySoon(tx *store.Tx, b *model.Backup) error {
 // release deletes a snapshot that no backup needs. If its account has locked it or made an image of it, it becomes an
 // ordinary snapshot of that account.
 func release(tx *store.Tx, s *model.Snapshot) error {
-	used := s.Locked(tx.Now())
-	for i := range store.Images.List(tx) {
-		used = used || ((i.State != lifecycle.ImageDeregistered || i.Bin.Holds()) && slices.Contains(i.Snapshots(), s.ID))
-	}
-	if !used {
+	if !lifecycle.IsKeptByAccount(tx, s) {
 		return lifecycle.DeleteSnapshot(tx, s)
 	}
 	return edit(tx, store.Snapshots, s.ID, func(s *model.Snapshot) {

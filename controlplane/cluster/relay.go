@@ -38,6 +38,12 @@ func (c *Cluster) onLeader(h http.HandlerFunc) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) { c.toLeader(w, r, "", h) }
 }
 
+// OnLeader returns a handler for any server that has the leader serve the requests for the paths below a prefix.
+func (c *Cluster) OnLeader(prefix string, h http.Handler) http.Handler {
+	c.HandleLeader(prefix, h.ServeHTTP)
+	return c.onLeader(h.ServeHTTP)
+}
+
 // Operator returns the handler for the operator's socket on any server. Requests for which local returns true are
 // served by this server, and all other requests by the leader.
 func (c *Cluster) Operator(h http.Handler, local func(*http.Request) bool) http.Handler {

@@ -69,25 +69,12 @@ func (s *Service) steps() []job.Step[record] {
 	}
 }
 
-func createAccount(d *record, r *job.Run) error {
-	id, err := accounts.Create(r.Tx, "self-test-"+r.Job.ID)
-	if err != nil {
-		return err
-	}
-	d.Account = id
-
-	// The operator's quotas are for people. The test must work even if new accounts get nothing.
-	account := *store.Accounts.Get(r, id)
-	account.Limited = false
-	return store.Accounts.Put(r.Tx, &account)
+func createAccount(d *record, r *job.Run) (err error) {
+	d.Account, err = accounts.CreateTemporary(r.Tx, "self-test-"+r.Job.ID)
+	return err
 }
 
-func deleteAccount(d *record, r *job.Run) error {
-	if store.Accounts.Get(r, d.Account) == nil { // it is gone already, or was never created
-		return nil
-	}
-	return accounts.BeginDelete(r.Tx, d.Account)
-}
+func deleteAccount(d *record, r *job.Run) error { return accounts.DeleteTemporary(r.Tx, d.Account) }
 
 func awaitDeletion(d *record, r *job.Run) error {
 	account := store.Accounts.Get(r, d.Account)

@@ -25,11 +25,12 @@ import (
 // newOperator builds the API of the operator's socket.
 func (s *serverProcess) newOperator(types *ec2.TypeTable, rootKey, rootSecret string) *adminapi.API {
 	cfg := s.cfg
-	selfTests := s.newSelfTests(types)
+	selfTests, backups := s.newSelfTests(types), s.newBackups()
+	sites := s.newSites(backups)
 	api := &adminapi.API{
 		DB: s.bus, Hosts: s.dispatch, Programs: s.dispatch.AgentVersions, Loads: &s.dispatch.Loads, Log: s.log,
-		Maintenance: s.newMaintenance(selfTests.Kind), SelfTests: selfTests,
-		Backups: s.newBackups(), Placement: cfg.Policy(), Quotas: s.quotas(types), Services: s.services,
+		Maintenance: s.newMaintenance(append(sites.Kinds(), selfTests.Kind)...), SelfTests: selfTests, Sites: sites,
+		Backups: backups, Placement: cfg.Policy(), Quotas: s.quotas(types), Services: s.services,
 		RegisterImage: s.registerImage, EnsureAccount: s.ensureAccount, ShutOut: cluster.ShutOut, ReadLog: s.readLog,
 		Advisor:        costoptimizationhub.NewAdvisor(s.services.Metrics, types),
 		Status:         func() any { return s.node.Status() },
@@ -157,6 +158,10 @@ func withoutSecrets(row any) any {
 	case *model.BackupPlan:
 		shown := *r
 		shown.Key = nil
+		return &shown
+	case *model.Site:
+		shown := *r
+		shown.Secret, shown.News, shown.MoveKey, shown.RecoveryKey = hidden, nil, nil, nil
 		return &shown
 	case *model.LifecyclePolicy:
 		shown := *r

@@ -71,6 +71,7 @@ func (s *serverProcess) serve(ctx context.Context) error {
 	c, fronts := newGroup(ctx)
 	s.fronts = fronts
 	s.serveConsolePages(c)
+	s.serveSites()
 	s.serveRemoteAccess()
 	if err := s.exportMetrics(c); err != nil {
 		return err

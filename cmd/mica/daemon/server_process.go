@@ -236,6 +236,7 @@ func (s *serverProcess) startLoops(ctx context.Context, parts *assembly.Server, 
 	bg.wg.Go(func() { s.sweepUploads(c) })
 	bg.wg.Go(func() { parts.AccessLogs.Run(c) })
 	s.leaderParts.Backups, s.leaderParts.Maintenance, s.leaderParts.Witness = s.operator.Backups, s.operator.Maintenance, cfg.Witness
+	s.leaderParts.Sites = s.operator.Sites
 	bg.wg.Go(func() { parts.Lead(c, s.leaderParts) })
 	bg.wg.Go(func() {
 		if err := s.mark.Follow(c, cfg.DataDir, s.node); err != nil {

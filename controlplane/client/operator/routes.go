@@ -122,6 +122,7 @@ var Routes = slices.Concat(reads(
 	"rebalancing", "rebalancing/plan", "replication", "seal-keys", "self-tests/*", "sso", "sso/tests/*", "status", "strays", "tokens", "upgrade",
 	"volumes/*/move", "cloud-settings", "cloud-settings/*", "replication/*", "clock",
 	"hosts/*/pools/*/plan", "hosts/*/volumes", "imports", "self-tests/*/report", "volume-moves", "volumes/*/move-plan",
+	"sites", "sites/*", "sites/*/copies", "sites/*/jobs/*", "site-loss",
 ), []Route{
 	{Pattern: "GET classes", Teachers: true},
 	{Pattern: "GET classes/*/contents", Teachers: true},
@@ -260,6 +261,19 @@ var Routes = slices.Concat(reads(
 	{Pattern: "PUT backups", Audit: "ScheduleBackups", Machines: sendsData},
 	{Pattern: "PUT backups/copy", Audit: "SetBackupCopy", Machines: sendsData},
 	{Pattern: "POST backups/key", SocketOnly: showsKeys},
+
+	{Pattern: "POST sites/*/invitation", Audit: "InviteSite", Machines: usesFiles},
+	{Pattern: "PUT sites/*", Audit: "AddSite", Machines: sendsData},
+	{Pattern: "PATCH sites/*", Audit: "ModifySite", Machines: sendsData},
+	{Pattern: "DELETE sites/*", Audit: "RemoveSite", Machines: "it can erase the last copies of another site"},
+	{Pattern: "POST sites/*/copy", Audit: "CopyBackupToSite"},
+	{Pattern: "POST sites/*/verify", Audit: "VerifySite"},
+	{Pattern: "POST sites/*/recover", Audit: "RecoverSite", Previews: true},
+	{Pattern: "POST sites/*/move", Audit: "MoveToSite", Previews: true},
+	{Pattern: "POST sites/*/seed", Audit: "SeedSite", Machines: usesFiles},
+	{Pattern: "POST sites/*/import", Audit: "ImportSiteCopy", Machines: usesFiles},
+	{Pattern: "GET sites/*/blobs/*", SocketOnly: usesFiles},
+	{Pattern: "POST recovery-key", SocketOnly: showsKeys},
 
 	{Pattern: "POST joining", Audit: "OpenClusterPort"},
 	{Pattern: "POST tokens", Audit: "CreateJoinToken"},

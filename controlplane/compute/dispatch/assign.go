@@ -189,6 +189,9 @@ func (a *assigner) setSourceSnapshot(v *model.Volume, out *agentpb.Volume) {
 		out.SnapshotVariables = v.Attachment != "" && own && a.isUEFIRoot(v)
 		out.SecureBoot = out.SnapshotVariables && slices.Contains(store.Instances.Get(a.r, v.Instance).Firmware, model.FirmwareSecureBoot)
 		out.SnapshotAt, out.SnapshotRepository = a.snapshotPeerForVolume(v, s), replicaRepository(s)
+		if s.AtSite.Site != "" {
+			out.SnapshotRepository, out.SnapshotFolder = s.Repository, s.AtSite.Folder
+		}
 	}
 }
 

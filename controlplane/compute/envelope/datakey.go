@@ -26,6 +26,11 @@ func NewDataKey(keys *seal.Keyring, k *model.KMSKey) ([]byte, error) {
 	return Encrypt(keys, k, secret, ebsContext)
 }
 
+// EncryptDataKey encrypts a data key that already exists.
+func EncryptDataKey(keys *seal.Keyring, k *model.KMSKey, secret []byte) ([]byte, error) {
+	return Encrypt(keys, k, secret, ebsContext)
+}
+
 // DataKey decrypts a volume's data key.
 func DataKey(r store.Reader, keys *seal.Keyring, encrypted []byte) ([]byte, error) {
 	k := Of(r, encrypted)

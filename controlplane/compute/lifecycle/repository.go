@@ -127,6 +127,10 @@ func supportsPeerStorage(h *model.Host) bool {
 
 // HostServing returns a host that serves a snapshot's repository to other hosts, or nil. The host may be down.
 func HostServing(r store.Reader, s *model.Snapshot) *model.Host {
+	if s.AtSite.Site != "" {
+		return store.Hosts.Get(r, s.AtSite.Host)
+	}
+
 	serves := func(h *model.Host) bool { return supportsPeerStorage(h) && h.Mounts(s.Repository) }
 	if h := store.Hosts.Get(r, s.Host); serves(h) {
 		return h
@@ -145,11 +149,11 @@ func CanRead(r store.Reader, s *model.Snapshot, h *model.Host) bool {
 	if h == nil || h.MountsSnapshot(s) {
 		return h != nil
 	}
-	if !supportsPeerStorage(h) {
+	if !supportsPeerStorage(h) || (s.AtSite.Site != "" && !slices.Contains(h.Features, model.FeatureSites)) {
 		return false
 	}
 	peer := HostServing(r, s)
-	return peer != nil && peer.Up
+	return supportsPeerStorage(peer) && peer.Up
 }
 
 // fetchesFromPeer reports whether a volume is loading from a snapshot that its host cannot read directly, and so must

@@ -189,6 +189,17 @@ func DeleteSnapshot(tx *store.Tx, s *model.Snapshot) error {
 	return settleTasks(tx, &next)
 }
 
+// IsKeptByAccount reports whether an account has locked a snapshot or made an image of it. Mica must then not delete the
+// snapshot, even if it has created it for its own purposes.
+func IsKeptByAccount(tx *store.Tx, s *model.Snapshot) bool {
+	for i := range store.Images.List(tx) {
+		if (i.State != ImageDeregistered || i.Bin.Holds()) && slices.Contains(i.Snapshots(), s.ID) {
+			return true
+		}
+	}
+	return s.Locked(tx.Now())
+}
+
 // repositoryHostFor returns the ID of a host that can work on a snapshot's data. It prefers, in this order:
 //
 // 1. The snapshot's own host, if it is up and can access the snapshot's repository.

@@ -32,9 +32,10 @@ func (h *Host) Mounts(repository string) bool {
 	return slices.ContainsFunc(h.PoolRepositories, func(r PoolRepository) bool { return r.ID == repository && !r.Offline })
 }
 
-// MountsSnapshot reports whether a host mounts the repository of a snapshot, or that of its peer copy.
+// MountsSnapshot reports whether a host mounts the repository of a snapshot, or that of its peer copy, or has the
+// other site's copy that the snapshot is in.
 func (h *Host) MountsSnapshot(s *Snapshot) bool {
-	return s.IsIn(h.Repository) || h.Mounts(s.Repository)
+	return s.IsIn(h.Repository) || h.Mounts(s.Repository) || (s.AtSite.Site != "" && s.AtSite.Host == h.ID)
 }
 
 // PoolWith returns the name of the host's pool that has a repository. It returns "" for the host's snapshot repository.

@@ -77,6 +77,9 @@ type Snapshot struct {
 	// Held is set if a replica's snapshot is created from the disk that its volume has left on Host.
 	Held HeldDisk `since:"23,optional" json:",omitzero"`
 
+	// AtSite is set if the snapshot is in another site's copy.
+	AtSite SiteSnapshot `since:"26" json:",omitzero"`
+
 	// FileSystem is the file system of the source volume. Like the volume, such a snapshot is hidden from its account.
 	FileSystem string `since:"18"`
 

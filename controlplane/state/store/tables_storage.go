@@ -88,6 +88,7 @@ var (
 		return "open"
 	})
 	SnapshotsByBusy    = byEach(Snapshots, "busy", (*model.Snapshot).BusyHosts)
+	SnapshotsBySite    = by(Snapshots, "site", func(r *model.Snapshot) string { return r.AtSite.Site })
 	SnapshotsByReplica = by(Snapshots, "replica", func(r *model.Snapshot) string {
 		if r.State == model.SnapshotDeleted {
 			return ""

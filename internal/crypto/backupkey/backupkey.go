@@ -65,6 +65,10 @@ func (k Key) Mark() string { return hex.EncodeToString(k.derive("mark")[:4]) }
 // ImageKey returns the key that seals imported images. Hosts receive it.
 func (k Key) ImageKey() []byte { return k.derive("images") }
 
+// RecoveryKey returns the key with which another site recovers instances. It opens their disks and descriptions, but not the
+// saved states, which have the cloud's other secrets.
+func (k Key) RecoveryKey() Key { return Key(k.derive("site recovery")) }
+
 // ImageFolder returns the name of an image's folder in the repository.
 func (k Key) ImageFolder(digest string) string { return "image-" + k.Mark() + "-" + digest }
 

@@ -137,6 +137,12 @@ func Trouble(limit time.Duration, format string, args ...any) error {
 	return &waiting{fmt.Sprintf(format, args...), limit}
 }
 
+// IsWaiting reports whether an error is that of Wait or Trouble.
+func IsWaiting(err error) bool {
+	_, is := errors.AsType[*waiting](err)
+	return is
+}
+
 // Plan is what a job is to do.
 type Plan struct {
 	Kind    *Kind
