@@ -34,6 +34,7 @@ import (
 	"github.com/micacloud/mica/cmd/mica/cli/network"
 	"github.com/micacloud/mica/cmd/mica/cli/profile"
 	"github.com/micacloud/mica/cmd/mica/cli/selftest"
+	"github.com/micacloud/mica/cmd/mica/cli/site"
 	"github.com/micacloud/mica/cmd/mica/cli/sso"
 	"github.com/micacloud/mica/cmd/mica/cli/volume"
 	"github.com/micacloud/mica/cmd/mica/cli/vpc"
@@ -106,7 +107,8 @@ func newRoot(here instance.Machine, addMore func(root *cobra.Command)) *cobra.Co
 	)...)
 	c.AddCommand(image.Command(), sso.Command(), backup.Command(), backup.PeerCopiesCommand(), bucket.Command(), experiment.Command(),
 		host.InstanceCommand(instance.Verbs(here)...), volume.Command(host.MoveVolumeCommand()),
-		course.Command(account.CourseProgressCommand()), mail.Command(), advisory.Command(), selftest.Command(), versionCommand())
+		course.Command(account.CourseProgressCommand()), mail.Command(), advisory.Command(), selftest.Command(), site.Command(),
+		versionCommand())
 	subcommand(c, "job").AddCommand(host.AccountJobsCommand())
 	addMore(c)
 

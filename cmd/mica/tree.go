@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/cmd/mica/cli/experiment"
 	"github.com/micacloud/mica/cmd/mica/cli/host"
 	"github.com/micacloud/mica/cmd/mica/cli/instance"
+	"github.com/micacloud/mica/cmd/mica/cli/site"
 	"github.com/micacloud/mica/cmd/mica/cli/volume"
 	"github.com/micacloud/mica/cmd/mica/cli/vpc"
 	"github.com/micacloud/mica/controlplane/services/course"
@@ -23,7 +24,7 @@ var helpGroups = []struct{ title, commands string }{
 	{instancesGroup, "launch ls show ssh exec cp password console tunnel stop start restart resize rename rm volume snapshot snapshots " +
 		"rollback clone import export job cd hardware auto-stop port tag protect unprotect"},
 	{"Images and access", "image login logout aws-config console-login sso vpc vpn account class quota"},
-	{"Operate the cloud", "status problem cloud-setting host storage replication peer-copies lan instance bucket rebalance encryption cluster token backup mail advisory"},
+	{"Operate the cloud", "status problem cloud-setting host storage replication peer-copies lan instance bucket rebalance encryption cluster token backup site mail advisory"},
 	{"Costs", "usage budget price offering advice"},
 	{"Troubleshoot", "doctor self-test support-bundle explain events log experiment"},
 	{"Set up and run Mica", "install init up down server agent guardian lab"},
@@ -56,7 +57,7 @@ var argumentSources = map[string]cli.Names{
 	"NAME|ID": instance.Names, "INSTANCE": instance.Names, "[INSTANCE]": instance.Names,
 	"HOST": host.Names, "ACCOUNT": account.Names, "[ACCOUNT]": account.Names,
 	"IMAGE": ami.Names, "VOLUME": volume.Names, "[VOLUME]": volume.Names, "VPC": vpc.Names, "EXERCISE[/STEP]": courseNames,
-	"BUCKET": bucket.Names, "[BUCKET]": bucket.Names,
+	"SITE": site.Names, "BUCKET": bucket.Names, "[BUCKET]": bucket.Names,
 	"TEMPLATE": experiment.TemplateNames, "EXPERIMENT": experiment.IDs,
 }
 

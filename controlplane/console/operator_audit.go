@@ -127,6 +127,12 @@ func (c *Console) audit(who action.Identity, r *http.Request, body []byte, out *
 	if strings.HasPrefix(route.Pattern, "POST problems/targets") {
 		redactURL(fields, "target")
 	}
+	if strings.Contains(route.Pattern, " sites/") {
+		maps.DeleteFunc(fields, func(name string, _ any) bool {
+			return strings.EqualFold(name, "token") || strings.EqualFold(name, "key")
+		})
+		redactURL(fields, "url")
+	}
 	if strings.HasPrefix(route.Pattern, "POST imports") {
 		redactURL(fields, "address")
 	}

@@ -3,16 +3,20 @@ package cli
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"os"
 	"os/user"
 	"path/filepath"
 	"strconv"
+	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 	"golang.org/x/term"
 
 	"github.com/micacloud/mica/internal/base/atomicfile"
+	"github.com/micacloud/mica/internal/crypto/pasted"
 )
 
 // Interruptible returns the result of read, or an error if the command is interrupted first. Ctrl-C does not end a
@@ -89,4 +93,44 @@ func WriteNewFile(file string, data []byte, owner *user.User) error {
 		return err
 	}
 	return os.Link(f.Name(), file)
+}
+
+// ParseAt reads the value of --at as people type it. It is UTC unless it says otherwise, and stands for its last moment:
+// a date includes that whole day.
+func ParseAt(typed string) (time.Time, error) {
+	text := strings.ToUpper(strings.Replace(strings.TrimSpace(typed), " ", "T", 1))
+	if text == "" {
+		return time.Time{}, nil
+	}
+	for layout, span := range map[string]time.Duration{
+		time.RFC3339: time.Second, "2006-01-02T15:04:05": time.Second, "2006-01-02T15:04Z07:00": time.Minute,
+		"2006-01-02T15:04": time.Minute, time.DateOnly: 24 * time.Hour,
+	} {
+		if t, err := time.Parse(layout, text); err == nil {
+			return t.Truncate(time.Second).Add(span - 1), nil
+		}
+	}
+	return time.Time{}, fmt.Errorf("invalid --at %q: expected a time such as 2026-03-01, "+
+		"2026-03-01T12:00 or 2026-03-01T12:00:00+01:00", typed)
+}
+
+// maxSecret is the size of the largest file that Secret reads.
+const maxSecret = 1 << 16
+
+// Secret returns the value of a flag that also accepts @FILE, and @- for standard input. Other users can see a command's arguments.
+func Secret(cmd *cobra.Command, flag string) (string, error) {
+	name, isFile := strings.CutPrefix(String(cmd, flag), "@")
+	if !isFile {
+		return name, nil
+	}
+	content, err := ReadInput(cmd, name, maxSecret)
+	if err != nil {
+		return "", fmt.Errorf("--%s: %w", flag, err)
+	}
+
+	text := strings.TrimSpace(pasted.Text(content))
+	if text == "" {
+		return "", fmt.Errorf("--%s: %s is empty", flag, name)
+	}
+	return text, nil
 }

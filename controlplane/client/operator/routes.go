@@ -98,15 +98,17 @@ func match(pattern, segments []string) (stars []string, ok bool) {
 
 // The reasons for SocketOnly and Machines.
 const (
-	showsKeys    = "it shows or replaces keys that open the whole cloud"
-	opensAccount = "it gives lasting access to another account"
-	opensGuest   = "it reaches into the guests of any account"
-	usesFiles    = "it reads or writes any file or disk of a machine"
-	sendsData    = "it sends every account's data to a place of the caller's choice"
-	runsCode     = "it runs a package as root on every machine"
-	logsIn       = "it connects to other machines as the server, and reads their disks"
-	isForServer  = "it concerns the server on which it runs"
-	isInternal   = "only the web console's server uses it"
+	showsKeys      = "it shows or replaces keys that open the whole cloud"
+	opensAccount   = "it gives lasting access to another account"
+	opensGuest     = "it reaches into the guests of any account"
+	usesFiles      = "it reads or writes any file or disk of a machine"
+	sendsData      = "it sends every account's data to a place of the caller's choice"
+	sendsInstances = "it sends any account's instances to another cloud"
+	erasesCopies   = "it can erase the last copies of another site"
+	runsCode       = "it runs a package as root on every machine"
+	logsIn         = "it connects to other machines as the server, and reads their disks"
+	isForServer    = "it concerns the server on which it runs"
+	isInternal     = "only the web console's server uses it"
 )
 
 // Routes lists every route. A server does not start with a route that is missing here.
@@ -265,11 +267,11 @@ var Routes = slices.Concat(reads(
 	{Pattern: "POST sites/*/invitation", Audit: "InviteSite", Machines: usesFiles},
 	{Pattern: "PUT sites/*", Audit: "AddSite", Machines: sendsData},
 	{Pattern: "PATCH sites/*", Audit: "ModifySite", Machines: sendsData},
-	{Pattern: "DELETE sites/*", Audit: "RemoveSite", Machines: "it can erase the last copies of another site"},
+	{Pattern: "DELETE sites/*", Audit: "RemoveSite", Machines: erasesCopies},
 	{Pattern: "POST sites/*/copy", Audit: "CopyBackupToSite"},
 	{Pattern: "POST sites/*/verify", Audit: "VerifySite"},
 	{Pattern: "POST sites/*/recover", Audit: "RecoverSite", Previews: true},
-	{Pattern: "POST sites/*/move", Audit: "MoveToSite", Previews: true},
+	{Pattern: "POST sites/*/move", Audit: "MoveToSite", Previews: true, Machines: sendsInstances},
 	{Pattern: "POST sites/*/seed", Audit: "SeedSite", Machines: usesFiles},
 	{Pattern: "POST sites/*/import", Audit: "ImportSiteCopy", Machines: usesFiles},
 	{Pattern: "GET sites/*/blobs/*", SocketOnly: usesFiles},

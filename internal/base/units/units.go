@@ -87,6 +87,39 @@ func ParseMiB(text string) (int64, error) {
 	return 0, fmt.Errorf("%q is not a positive size with a unit, such as 512M or 6G", text)
 }
 
+// FormatBytes writes a size with three significant digits, such as "1.50 GiB".
+func FormatBytes(n int64) string {
+	size, names := float64(n), []string{"bytes", "KiB", "MiB", "GiB", "TiB", "PiB"}
+	for size >= 1024 && len(names) > 1 {
+		size, names = size/1024, names[1:]
+	}
+
+	decimals := 0
+	for limit := 100.0; size < limit && decimals < 2 && size != math.Trunc(size); limit /= 10 {
+		decimals++
+	}
+	return strconv.FormatFloat(size, 'f', decimals, 64) + " " + names[0]
+}
+
+var ratePattern = regexp.MustCompile(`^(\d{1,6}(?:\.\d+)?)\s*([kKmMgG])(?:((?i:bit|bits|bit/s|bits/s)|bps|b/s|)|B/s)$`)
+
+// ParseRate reads a link's speed such as 20mbit, "20 Mbit/s", 20Mbps or "2.5 MB/s", and returns bits per second. All units are
+// powers of 1000. It refuses "20MB" and "20mb", which could mean bits or bytes.
+func ParseRate(text string) (int64, error) {
+	trimmed := withDecimalPoint(strings.TrimSpace(text))
+	m := ratePattern.FindStringSubmatch(trimmed)
+	if m == nil {
+		return 0, fmt.Errorf("%q is not a rate with a unit, such as 20mbit or 2MB/s", text)
+	}
+
+	n, _ := strconv.ParseFloat(m[1], 64) // the pattern allows only numbers
+	n *= map[string]float64{"k": 1e3, "m": 1e6, "g": 1e9}[strings.ToLower(m[2])]
+	if strings.HasSuffix(trimmed, "B/s") {
+		n *= 8
+	}
+	return int64(n), nil
+}
+
 // ParseAmount reads an amount of money without a currency. It accepts a decimal comma, unless that could separate thousands.
 func ParseAmount(text string) (float64, error) {
 	x, err := strconv.ParseFloat(withDecimalPoint(strings.TrimSpace(text)), 64)

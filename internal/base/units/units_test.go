@@ -49,3 +49,28 @@ func FuzzParse(f *testing.F) {
 		}
 	})
 }
+
+func TestParseRate(t *testing.T) {
+	for text, want := range map[string]int64{
+		"20mbit": 20e6, " 20 Mbit/s": 20e6, "20MBit": 20e6, "20Mbps": 20e6, "20M": 20e6, "500kbit": 500e3, "1,5 Gb/s": 1.5e9, "2.5 MB/s": 20e6,
+	} {
+		if got, err := ParseRate(text); got != want || err != nil {
+			t.Errorf("%q is %v, %v; want %v", text, got, err, want)
+		}
+	}
+	for _, text := range []string{"", "20", "20MB", "20mb", "-1mbit", "fast", "1,000kbit"} {
+		if got, err := ParseRate(text); err == nil {
+			t.Errorf("%q is %v, want an error", text, got)
+		}
+	}
+}
+
+func TestFormatBytes(t *testing.T) {
+	for n, want := range map[int64]string{
+		0: "0 bytes", 1023: "1023 bytes", 1 << 20: "1 MiB", 3 << 29: "1.50 GiB", 25 << 29: "12.5 GiB", 201<<19 + 1<<18: "101 MiB", 1 << 62: "4096 PiB",
+	} {
+		if got := FormatBytes(n); got != want {
+			t.Errorf("%d is %q; want %q", n, got, want)
+		}
+	}
+}

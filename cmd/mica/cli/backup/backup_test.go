@@ -17,13 +17,13 @@ func TestBackupTimesAreReadAsPeopleTypeThem(t *testing.T) {
 		"2026-03-01T12:00:07Z":      "2026-03-01T12:00:07Z", // as `mica backup list` prints it
 		"2026-03-01T12:00:07+01:00": "2026-03-01T11:00:07Z",
 	} {
-		if got, err := parseBackupTime(typed); err != nil || cli.UTC(got) != want ||
+		if got, err := cli.ParseAt(typed); err != nil || cli.UTC(got) != want ||
 			got.Nanosecond() != int(time.Second-1) {
 			t.Errorf("%q is %v, %v; want the end of %s", typed, got, err, want)
 		}
 	}
 	for _, typed := range []string{"yesterday", "01.03.2026", "2026-13-01"} {
-		if _, err := parseBackupTime(typed); err == nil {
+		if _, err := cli.ParseAt(typed); err == nil {
 			t.Errorf("%q was accepted", typed)
 		}
 	}
@@ -31,6 +31,6 @@ func TestBackupTimesAreReadAsPeopleTypeThem(t *testing.T) {
 
 func FuzzBackupTime(f *testing.F) {
 	boundedtest.Fuzz(f, func(_ *testing.T, text string) {
-		_, _ = parseBackupTime(text)
+		_, _ = cli.ParseAt(text)
 	}, "2026-03-01 18:00")
 }

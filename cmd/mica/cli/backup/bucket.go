@@ -18,7 +18,7 @@ func restoreBucketCommand() *cobra.Command {
 		Example: "  mica backup restore-bucket photos --prefix 2026/\n" +
 			"  mica backup restore-bucket photos --into photos-march --at 2026-03-01",
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
-			if in.At, err = parseBackupTime(at); err != nil {
+			if in.At, err = cli.ParseAt(at); err != nil {
 				return err
 			}
 			in.Bucket, in.DryRun = args[0], cli.Bool(cmd, "dry-run")

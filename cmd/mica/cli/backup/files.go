@@ -41,7 +41,7 @@ func runFiles(cmd *cobra.Command, args []string) error {
 	query := url.Values{
 		"id": {strings.TrimSpace(args[0])}, "path": args[1:], "from": {cli.String(cmd, "from")}, "filesystem": {cli.String(cmd, "filesystem")},
 	}
-	if at, err := parseBackupTime(cli.String(cmd, "at")); err != nil {
+	if at, err := cli.ParseAt(cli.String(cmd, "at")); err != nil {
 		return err
 	} else if !at.IsZero() {
 		query.Set("at", at.Format(time.RFC3339Nano))

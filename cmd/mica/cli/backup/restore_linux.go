@@ -87,7 +87,7 @@ func (r *cloudRestore) source(place string) (*backup.Source, error) {
 	if src.Key, err = backupkey.Parse(text); err != nil {
 		return nil, fmt.Errorf("--key: %w", err)
 	}
-	if src.At, err = parseBackupTime(r.at); err != nil {
+	if src.At, err = cli.ParseAt(r.at); err != nil {
 		return nil, err
 	}
 	if r.from != "" && r.at != "" {

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 
@@ -12,25 +11,6 @@ import (
 	"github.com/micacloud/mica/controlplane/backup"
 	"github.com/micacloud/mica/internal/aws/ids"
 )
-
-// parseBackupTime reads a time as people type it. It is UTC unless it says otherwise, and stands for its last moment:
-// a date includes that whole day.
-func parseBackupTime(typed string) (time.Time, error) {
-	text := strings.ToUpper(strings.Replace(strings.TrimSpace(typed), " ", "T", 1))
-	if text == "" {
-		return time.Time{}, nil
-	}
-	for layout, span := range map[string]time.Duration{
-		time.RFC3339: time.Second, "2006-01-02T15:04:05": time.Second, "2006-01-02T15:04Z07:00": time.Minute,
-		"2006-01-02T15:04": time.Minute, time.DateOnly: 24 * time.Hour,
-	} {
-		if t, err := time.Parse(layout, text); err == nil {
-			return t.Truncate(time.Second).Add(span - 1), nil
-		}
-	}
-	return time.Time{}, fmt.Errorf("invalid --at %q: expected a time such as 2026-03-01, "+
-		"2026-03-01T12:00 or 2026-03-01T12:00:00+01:00", typed)
-}
 
 // restoreOneCommand returns `mica backup restore-instance`, `restore-volume` or `restore-file-system`.
 func restoreOneCommand(kind string) *cobra.Command {
@@ -52,7 +32,7 @@ func restoreOneCommand(kind string) *cobra.Command {
 		Example: "  mica backup restore-" + name + " " + exampleID + "\n" +
 			"  mica backup restore-" + name + " " + exampleID + " --in-place --at 2026-03-01T12:00",
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
-			if in.At, err = parseBackupTime(at); err != nil {
+			if in.At, err = cli.ParseAt(at); err != nil {
 				return err
 			}
 			in.ID = strings.TrimSpace(args[0])

@@ -97,13 +97,13 @@ func findJob(all []maintenance.Job, args []string) (maintenance.Job, error) {
 	} else if len(args) > 0 {
 		return maintenance.Job{}, fmt.Errorf("the job %q does not exist; see `mica cluster job list`", args[0])
 	}
-	return maintenance.Job{}, errors.New("no maintenance, upgrade or self-test has run in the last seven days")
+	return maintenance.Job{}, errors.New("no job has run in the last seven days")
 }
 
 // JobCommand returns `mica cluster job`.
 func JobCommand() *cobra.Command {
 	list := &cobra.Command{
-		Use: "list", Short: "List the maintenance jobs, upgrades and self-tests of the last seven days", Args: cobra.NoArgs,
+		Use: "list", Short: "List the operator's jobs of the last seven days", Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			return cli.List(cmd, adminapi.PathJobs, cli.Row{"job", "kind", "of", "started", "state", "detail"}, func(j maintenance.Job) cli.Row {
 				return cli.Row{j.ID, j.Kind, j.Subject, cli.Local(j.Created), cli.JobState(string(j.State), j.Error), cli.Printable(j.Progress + j.Error)}
@@ -121,7 +121,7 @@ func JobCommand() *cobra.Command {
 	show := cli.ShowFromList(&cobra.Command{
 		Use: "show JOB", Short: "Show a job and its log", Example: "  mica cluster job show job-0123456789abcdef0",
 	}, "job", adminapi.PathJobs, func(j maintenance.Job) []string { return []string{j.ID} })
-	return cli.Group(&cobra.Command{Use: "job", Short: "Follow or cancel maintenance, upgrades and self-tests"},
+	return cli.Group(&cobra.Command{Use: "job", Short: "Follow or cancel maintenance, upgrades, self-tests, and the jobs between sites"},
 		cli.WithJSON(list), show, onJob("wait", "Show a job's progress until it has ended; by default the newest", followJob), cancel)
 }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/cmd/mica/cli"
+	"github.com/micacloud/mica/cmd/mica/cli/site"
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/compute/cephcluster"
 	"github.com/micacloud/mica/controlplane/compute/copies"
@@ -22,6 +23,7 @@ func statusCommand() *cobra.Command {
 	c := cli.WithJSON(&cobra.Command{
 		Use: "status [MACHINE]", Short: "Show the problems, and what is lost if a machine dies now", Args: cobra.MaximumNArgs(1),
 		Long: "List what needs attention. Then rehearse the loss of each machine with the code that would recover from it. Nothing is changed.\n" +
+			"The last lines say what is left if the whole site is lost. `mica site loss --json` has that as JSON.\n" +
 			"With a machine's name, list each instance and each piece of data, with the command that brings it back.\n" +
 			"An account's profile gets only the account's problems. `mica problem list --json` has the problems as JSON.",
 		Example: "  mica status\n" +
@@ -62,6 +64,7 @@ func showStatus(cmd *cobra.Command, args []string) error {
 
 	cli.Println(cmd)
 	printOutlook(cmd, outlook)
+	site.PrintLoss(cmd)
 	return nil
 }
 
