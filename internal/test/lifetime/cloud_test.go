@@ -50,12 +50,17 @@ type cloud struct {
 	restored time.Time // when the server was last wiped
 	guarded  bool      // its hosts run guardians
 
+	office *cloud // the other site, or nil
+	link   *siteLink
+
 	imageFile []byte
 	images    map[bool]string // by whether they have UEFI
 }
 
-func newCloud(t testing.TB, objects *objectstest.Outside, seed uint64, hosts int) *cloud {
-	c := &cloud{t: t, objects: objects, dir: t.TempDir(), net: simnet.New(seed), log: newLogBook(), hosts: map[string]*host{}, images: map[bool]string{}}
+// newCloud installs a cloud. Without objects, it has no buckets.
+func newCloud(t testing.TB, objects *objectstest.Outside, log *logBook, seed uint64, hosts int) *cloud {
+	c := &cloud{t: t, objects: objects, dir: t.TempDir(), net: simnet.New(seed), log: log, hosts: map[string]*host{}, images: map[bool]string{}}
+	c.link = &siteLink{home: c}
 	c.mount(c.dir)
 	c.must(simqemu.InstallFirmware(c.firmware()))
 	c.must(os.Mkdir(c.BackupPlace(), 0o700))
@@ -104,6 +109,9 @@ func (c *cloud) close() {
 		h.powerOff()
 	}
 	c.server.stop()
+	if c.office != nil {
+		c.office.close()
+	}
 	c.net.Close()
 	time.Sleep(time.Minute) // whatever still waits times out
 	c.must(syscall.Unmount(c.dir, syscall.MNT_DETACH))
@@ -116,6 +124,10 @@ func (c *cloud) logState() {
 	logRows(c.log, store.Snapshots.List(v))
 	logRows(c.log, store.Boots.List(v))
 	logRows(c.log, store.Jobs.List(v))
+	logRows(c.log, store.Sites.List(v))
+	if c.office != nil {
+		defer c.office.logState()
+	}
 	for _, file := range c.disks("*") {
 		c.log.note("file %s", strings.TrimPrefix(file, c.dir))
 	}
@@ -188,6 +200,10 @@ func (c *cloud) Begin(f Fault, machine string) (end func()) {
 func (c *cloud) begin(f Fault, machine string) (end func()) {
 	h := c.hosts[machine]
 	switch {
+	case machine == Link:
+		return c.link.cut()
+	case machine == Office:
+		return c.Office().(*cloud).blackOut()
 	case f == Cut:
 		return c.isolate(machine)
 	case machine == Server:
@@ -295,6 +311,10 @@ func (c *cloud) MostRepeated() (message string, times int) { return c.log.mostRe
 // logBook keeps the log of all machines, and counts their warnings.
 type logBook struct {
 	*slog.Logger
+	*logLines
+}
+
+type logLines struct {
 	began time.Time
 
 	mu       sync.Mutex
@@ -308,7 +328,7 @@ type warning struct {
 }
 
 func newLogBook() *logBook {
-	l := &logBook{began: time.Now(), warnings: map[warning]int{}}
+	l := &logBook{logLines: &logLines{began: time.Now(), warnings: map[warning]int{}}}
 	l.Logger = slog.New(slog.NewTextHandler(l, &slog.HandlerOptions{ReplaceAttr: func(_ []string, a slog.Attr) slog.Attr {
 		if a.Key == slog.TimeKey {
 			a.Value = slog.DurationValue(time.Since(l.began).Round(time.Millisecond))

@@ -26,7 +26,7 @@ func simulate(t *testing.T, seed uint64, hosts int, play func(*Owner) error) (ou
 	objects := objectstest.NewOutside(t)
 	defer objects.Close()
 	synctest.Test(t, func(t *testing.T) {
-		c := newCloud(t, objects, seed, hosts)
+		c := newCloud(t, objects, newLogBook(), seed, hosts)
 		o := NewOwner(t.Context(), c, hosts, c.log.note)
 		if out.err = play(o); out.err != nil {
 			c.logState()

@@ -16,7 +16,8 @@ type expected struct {
 	keptDisks map[string]bool // the volumes that failovers have left, by ID
 
 	backupsOn  bool
-	lastBackup string // the newest complete one
+	lastBackup string    // the newest complete one
+	atOffice   *siteCopy // the copy that the owner has last waited for, or nil
 
 	objects     map[string]object // by key; nil without a bucket
 	bucketSince time.Time

@@ -45,29 +45,30 @@ func (o *Owner) loseMachine(args []string) func() {
 // restoreCloud destroys the only server, and returns everything to the last backup. The old hosts join again with their disks.
 func (o *Owner) restoreCloud([]string) func() {
 	o.needsRestore()
-	return func() {
-		status := o.backUpAndWrite()
-		saved := o.w.RestoreServer(status.Key, "", false)
-		o.hostReplaced = time.Now()
-		for _, h := range o.hosts {
-			o.w.Rejoin(h)
-			o.awaitHost(h, "ready", o.isReady)
-			o.awaitRestore("") // so that the other hosts come late
-		}
+	return func() { o.returnToBackup(o.backUpAndWrite()) }
+}
 
-		for _, i := range o.instances {
-			for _, d := range i.disks {
-				if i.state == running && !o.w.HasSetAside(d.volume) {
-					o.fail(NamesFirst, "the file of %s was newer than the backup, and was not set aside", d.volume)
-				}
-			}
-			i.memory = ""
-		}
-		o.eachDisk(func(d *disk) { d.set(d.at(status.LastGood)) })
-		o.objectsReturnTo(status.LastGood)
-		o.vaultReturnsTo(status.LastGood, saved)
-		o.backUp(nil)()
+func (o *Owner) returnToBackup(status backup.Status) {
+	saved := o.w.RestoreServer(status.Key, "", false)
+	o.hostReplaced = time.Now()
+	for _, h := range o.hosts {
+		o.w.Rejoin(h)
+		o.awaitHost(h, "ready", o.isReady)
+		o.awaitRestore("") // so that the other hosts come late
 	}
+
+	for _, i := range o.instances {
+		for _, d := range i.disks {
+			if i.state == running && !o.w.HasSetAside(d.volume) {
+				o.fail(NamesFirst, "the file of %s was newer than the backup, and was not set aside", d.volume)
+			}
+		}
+		i.memory = ""
+	}
+	o.eachDisk(func(d *disk) { d.set(d.at(status.LastGood)) })
+	o.objectsReturnTo(status.LastGood)
+	o.vaultReturnsTo(status.LastGood, saved)
+	o.backUp(nil)()
 }
 
 // needsRestore skips the loss of the only server in a cluster, or in a cloud without instances.
@@ -79,13 +80,17 @@ func (o *Owner) needsRestore() {
 // backUpAndWrite makes a backup, and then gives the running guests data that it lacks.
 func (o *Owner) backUpAndWrite() backup.Status {
 	o.backUp(nil)()
+	o.writeToAll()
+	return o.backupStatus()
+}
+
+func (o *Owner) writeToAll() {
 	time.Sleep(time.Second)
 	for _, i := range sorted(o.instances) {
 		if i.state == running {
 			o.write([]string{i.name})()
 		}
 	}
-	return o.backupStatus()
 }
 
 // restoreServer does what the manual says after the loss of the only server. The lost host may be empty.

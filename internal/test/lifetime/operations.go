@@ -20,6 +20,8 @@ type operation struct {
 	calm bool
 	// onServer operations involve no host, so seeds interrupt the server instead.
 	onServer bool
+	// betweenSites operations take longer, and seeds also interrupt the link and the other site.
+	betweenSites bool
 	// whileAway is how many hosts it needs while others are absent. If it is zero, the operation needs all hosts.
 	whileAway int
 	// do skips the step if it does not apply. Otherwise it returns the operation, which runs after the step's fault was arranged.
@@ -98,6 +100,11 @@ func init() { // the functions refer to the table
 
 		"backup":  {weight: 5, whileAway: 1, do: (*Owner).backUp},
 		"restore": {args: "INSTANCE", weight: 6, do: (*Owner).restore},
+
+		"copy-to-site":      {weight: 2, betweenSites: true, do: (*Owner).copyToSite},
+		"recover-at-site":   {options: []string{"drill"}, weight: 3, betweenSites: true, do: (*Owner).recoverAtSite},
+		"visit-site":        {args: "INSTANCE", options: []string{"back"}, weight: 3, betweenSites: true, do: (*Owner).visitSite},
+		"restore-from-site": {weight: 1, calm: true, do: (*Owner).restoreFromSite},
 
 		"recovery-point": {args: "INSTANCE NEW-SNAPSHOT", weight: 6, do: (*Owner).recoveryPoint},
 		"copy-point":     {args: "SNAPSHOT NEW-SNAPSHOT", weight: 6, do: (*Owner).copyPoint},
@@ -208,6 +215,9 @@ func (o *Owner) choose(rng *rand.Rand, name string) (s Step, ok bool) {
 		s.After = time.Duration(1+rng.IntN(1+rng.IntN(40))) * 100 * time.Millisecond
 		if rng.IntN(4) == 0 || op.onServer {
 			s.Machine = Server
+		}
+		if op.betweenSites {
+			s.Machine, s.After = pick(rng, []string{s.Machine, Link, Office}), s.After*time.Duration(1+rng.IntN(8))
 		}
 	}
 	return s, true

@@ -57,6 +57,9 @@ type Owner struct {
 	absent    []*absence
 	automatic bool
 
+	// office owns the second cloud. It is nil until a step has needed it.
+	office *Owner
+
 	answers   answers
 	step      Step
 	stepBegan time.Time
@@ -217,6 +220,9 @@ func (o *Owner) beginFault(f Fault, machine string) (end func()) {
 func (o *Owner) machine(word string) string {
 	name, ok := strings.CutPrefix(word, "@")
 	if !ok && (word == Server || slices.Contains(o.hosts, word)) {
+		return word
+	}
+	if _, has := o.w.(OtherSite); has && (word == Link || word == Office) {
 		return word
 	}
 	if ok && name == "files" && o.files != nil && !o.files.away {

@@ -62,6 +62,7 @@ func (s Script) NeedsSimulation() bool {
 
 var simulatedOnly = []string{
 	"move-bucket", "put-versions", "add-pool", "fill-peer", "interrupt-replica", "pause-server", "recover-cluster", "launch-stack",
+	"copy-to-site", "visit-site", "restore-from-site",
 }
 
 // Parse reads a script. Everything after a # is a comment.

@@ -34,6 +34,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/services/ec2"
 	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/site"
 	"github.com/micacloud/mica/controlplane/state/clock"
 	"github.com/micacloud/mica/controlplane/state/consensus"
 	"github.com/micacloud/mica/controlplane/state/consensus/simdisk"
@@ -65,6 +66,7 @@ type process struct {
 	node       *consensus.Node
 	agents     *grpc.Server
 	api, admin http.Handler
+	sites      *site.Service
 }
 
 // process waits until the server runs.
@@ -97,12 +99,16 @@ func (s *server) start() {
 	})
 	c.must(err)
 
+	var buckets backup.Stores
+	if c.objects != nil {
+		buckets = slowStores{c.objects}
+	}
 	hosts := &dispatch.Server{Name: Server, Lease: 30 * time.Second, Keys: keys, OperatorAccount: account}
 	parts, err := assembly.New(assembly.Config{
 		Node: p.node, Log: log, Hosts: hosts, Ensure: ensure, Targets: new(eventbus.Targets),
 		Front: front.Config{Regions: []string{region, otherRegion}, Log: log}, Callers: root{},
 		Services: services.Config{
-			Env: kit.Env{Operator: account, Keys: keys, Command: hosts.Command, Objects: slowStores{c.objects}},
+			Env: kit.Env{Operator: account, Keys: keys, Command: hosts.Command, Objects: buckets},
 			EC2: ec2.Deps{
 				Regions: []ec2.Region{
 					{Name: region, Zones: []ec2.Zone{{Name: zone, ID: model.ZoneID(zone)}}},
@@ -115,7 +121,7 @@ func (s *server) start() {
 	c.must(err)
 	operator := &adminapi.API{DB: parts.DB, Hosts: hosts, Log: log, Services: parts.Services, Backups: &backup.Service{
 		DB: parts.DB, Hosts: hosts, Log: log, Keys: keys, Services: parts.Services, Operator: model.Owned{Account: account, Region: region},
-		Objects: slowStores{c.objects}, FetchImage: c.fetchImage, Images: imageFile(c.imageFile),
+		Objects: buckets, FetchImage: c.fetchImage, Images: imageFile(c.imageFile),
 		WriteState: func(_ context.Context, w io.Writer) error {
 			return cluster.WriteBackup(w, cluster.BackupInfo{Server: Server, Schema: store.Schema, At: time.Now()}, p.node)
 		},
@@ -124,8 +130,16 @@ func (s *server) start() {
 			return saved.DB.Stale(), err
 		},
 	}}
+	operator.Sites = site.New(site.Config{
+		DB: parts.DB, Env: parts.Services, Hosts: hosts, Backups: operator.Backups, Log: log, Regions: []string{region, otherRegion},
+		Address:   func() (string, bool) { return "https://office.test", true },
+		CA:        func() []byte { return nil },
+		Transport: func([]byte, int64) http.RoundTripper { return c.link },
+	})
+	p.sites = operator.Sites
 	operator.Maintenance = maintenance.New(maintenance.Config{
 		DB: parts.DB, Env: parts.Services, Command: hosts.Command, Servers: func() []maintenance.Server { return nil },
+		OtherKinds: operator.Sites.Kinds(),
 	})
 	mux := http.NewServeMux()
 	operator.Register(func(pattern string, h http.HandlerFunc) { mux.Handle(pattern, h) })
@@ -135,7 +149,7 @@ func (s *server) start() {
 	c.must(err)
 	p.wg.Go(func() { _ = p.agents.Serve(l) })
 	p.wg.Go(func() {
-		parts.Lead(p.ctx, assembly.Parts{Backups: operator.Backups, Maintenance: operator.Maintenance})
+		parts.Lead(p.ctx, assembly.Parts{Backups: operator.Backups, Maintenance: operator.Maintenance, Sites: operator.Sites})
 	})
 	for p.node.Update(p.ctx, store.Meta{Action: "test"}, ensure) != nil { // until it leads
 		time.Sleep(50 * time.Millisecond)

@@ -6,6 +6,8 @@ import (
 	"context"
 	"net/http"
 	"time"
+
+	"github.com/micacloud/mica/internal/sitecopy"
 )
 
 // World is a cloud that scripts run in.
@@ -109,6 +111,20 @@ type SharedFolders interface {
 	// SharedFolder returns the path at which all hosts have a host's folder. Wipe erases it.
 	SharedFolder(host string) string
 }
+
+// OtherSite is a World with a second cloud, which the first can connect to. Its faults strike the machines Link and Office.
+type OtherSite interface {
+	// Office returns the second cloud, which has the hosts h1 and h2. The first call installs it.
+	Office() World
+	// ReplaceBackups erases the backups, and writes a copy that the office keeps in their place.
+	ReplaceBackups(site string, root sitecopy.Digest) error
+}
+
+// The machines of an OtherSite. Any fault cuts the link, and cuts the power of all of the office's machines.
+const (
+	Link   = "link"
+	Office = "office"
+)
 
 // Guardians is a World in which failover can be automatic.
 type Guardians interface {
