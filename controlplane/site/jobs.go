@@ -196,6 +196,14 @@ func siteOf(r store.Reader, jobID string) (*model.Site, error) {
 	return find(r, j.Subject)
 }
 
+// waitFor makes a step wait for a site's news. It names the cause instead if there is no contact.
+func waitFor(site *model.Site, what string) error {
+	if site.Trouble != "" {
+		return job.Wait("there is no contact: %s", site.Trouble)
+	}
+	return job.Wait("%s", what)
+}
+
 // linkPatience is how long a job tolerates a link or a host that does not work.
 const linkPatience = 24 * time.Hour
 

@@ -217,6 +217,8 @@ func awaitReceipt(d *record, r *job.Run) error {
 	switch answer := answerFor(site, r.Job.ID); {
 	case answer.Ended:
 		return declined(site, answer.Error)
+	case answer.Has != d.Root && site.Trouble != "":
+		return waitFor(site, "")
 	case answer.Move == "":
 		return job.Wait("accept the move there with `mica site recover` and the name that it has for this site; the instances keep running")
 	case answer.Has != d.Root:
@@ -317,7 +319,7 @@ func (s *Service) awaitArrival(d *record, r *job.Run) error {
 	}
 	answer := answerFor(site, r.Job.ID)
 	if !answer.Ended {
-		return job.Wait("")
+		return waitFor(site, "")
 	}
 
 	for _, result := range d.at(stageMove) {

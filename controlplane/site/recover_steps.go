@@ -73,7 +73,7 @@ func (s *Service) fetch(ctx context.Context, d *record, at job.Place) (any, erro
 	case offer == nil || offer.Move != d.Answers:
 		return nil, errors.New(site.Name + " has withdrawn the move")
 	case offer.Root == d.Root && !offer.Final:
-		return nil, job.Wait("waiting for the next changes from %s", site.Name)
+		return nil, waitFor(site, "waiting for the next changes from "+site.Name)
 	case site.Invited:
 		return offer, nil // the other site has committed the copy before it has offered it
 	}
