@@ -85,7 +85,7 @@ func newCloud(t *testing.T, dir string, db *store.Memory, stores Stores) *cloud 
 			return saved.DB.Stale(), err
 		},
 		FetchImage: func(ctx context.Context, p *model.BackupPlan, key backupkey.Key, digest string) error {
-			file, err := snapshot.OpenImage(ctx, p.Place, p.Repository, key.ImageFolder(digest), key.ImageKey())
+			file, err := snapshot.OpenImage(ctx, p.Place, p.Login, p.Repository, key.ImageFolder(digest), key.ImageKey())
 			if err == nil {
 				c.images[digest], err = io.ReadAll(file)
 			}

@@ -24,10 +24,15 @@ func (s *Service) CopyTo(ctx context.Context, in Settings) error {
 	case p.Access != model.AccessOwner:
 		return apierr.New("InvalidRequest", "This cloud does not own its repository. Run `mica backup on %s` first.", p.Place)
 	}
-	r := repository{call: s.anyHost, place: in.Place, owner: p.Owner}
+	login, err := loginFor(v, p, in.Place, in.LoginChange)
+	if err != nil {
+		return err
+	}
+
+	r := repository{call: s.anyHost, place: in.Place, owner: p.Owner, login: login}
 	found, err := r.inspect(ctx, &agentpb.RepositoryCall_Inspect{Create: in.Replace || !samePlace(in.Place, p.Copy.Place), Snapshots: true})
 	switch {
-	case err != nil && samePlace(in.Place, p.Copy.Place):
+	case err != nil && samePlace(in.Place, p.Copy.Place) && in.LoginChange == (LoginChange{}):
 		return apierr.New("InvalidRequest", "%v. Mount the disk. If it is a new disk, add --replace.", err)
 	case err != nil:
 		return apierr.New("InvalidRequest", "%s cannot be used: %v", in.Place, err)
@@ -42,7 +47,10 @@ func (s *Service) CopyTo(ctx context.Context, in Settings) error {
 	if err := r.claim(ctx, found.Owner); err != nil {
 		return err
 	}
-	if err := s.editPlan(ctx, "CopyBackups", func(p *model.BackupPlan) { p.Copy = model.BackupCopy{Place: r.place, Repository: r.id} }); err != nil {
+	err = s.editPlan(ctx, "CopyBackups", func(p *model.BackupPlan) {
+		p.Copy, p.CopyLogin = model.BackupCopy{Place: r.place, Repository: r.id}, login
+	})
+	if err != nil {
 		return err
 	}
 	return s.copyNewest(ctx)
@@ -55,7 +63,7 @@ func ownsCopy(p *model.BackupPlan, found *agentpb.RepositoryResult) bool {
 
 // EndCopy stops copying. The data in the second repository is kept.
 func (s *Service) EndCopy(ctx context.Context) error {
-	return s.editPlan(ctx, "CopyBackups", func(p *model.BackupPlan) { p.Copy = model.BackupCopy{} })
+	return s.editPlan(ctx, "CopyBackups", endCopy)
 }
 
 func (s *Service) copyDue(ctx context.Context) error {
@@ -107,7 +115,7 @@ func (s *Service) mirror(ctx context.Context, v store.View, p *model.BackupPlan,
 	if err != nil {
 		return err
 	}
-	in := &agentpb.RepositoryCall_Mirror{Place: to.place, Id: to.id}
+	in := &agentpb.RepositoryCall_Mirror{Place: to.place, Login: to.login, Id: to.id}
 	for x := range store.Snapshots.List(v) {
 		if isCopied(p, x) {
 			in.Folders = append(in.Folders, x.ID)

@@ -42,7 +42,7 @@ func (s *Service) tellAll(ctx context.Context, pause time.Duration) error {
 	if p == nil {
 		return nil
 	}
-	use := &agentpb.UseRepository{Place: p.Place, Id: p.Repository, Owner: p.Owner, ReadOnly: p.Access == model.AccessTrial}
+	use := &agentpb.UseRepository{Place: p.Place, Login: p.Login, Id: p.Repository, Owner: p.Owner, ReadOnly: p.Access == model.AccessTrial}
 	if p.Access == model.AccessWaiting {
 		use.Waiting, use.FormerOwner = true, p.FormerOwner
 	}

@@ -58,9 +58,9 @@ type Folder struct {
 
 // ToCopy is the repository as it is with one backup.
 type ToCopy struct {
-	Place, Repository string
-	Folders           []Folder
-	Key               backupkey.Key
+	Repository string
+	Folders    []Folder
+	Key        backupkey.Key
 	// State was saved with the backup. Snapshots has the backup's snapshot of each volume.
 	State     store.View
 	Snapshots map[string]*model.Snapshot
@@ -77,7 +77,7 @@ func (s *Service) ContentsToCopy(ctx context.Context, b *model.Backup) (*ToCopy,
 	if err != nil {
 		return nil, err
 	}
-	out := &ToCopy{Place: p.Place, Repository: p.Repository, Key: key, Snapshots: map[string]*model.Snapshot{}}
+	out := &ToCopy{Repository: p.Repository, Key: key, Snapshots: map[string]*model.Snapshot{}}
 	if out.State, err = s.savedState(ctx, p, b); err != nil {
 		return nil, err
 	}

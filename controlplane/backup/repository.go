@@ -22,10 +22,11 @@ type Caller func(context.Context, *agentpb.RepositoryCall) (*agentpb.RepositoryR
 type repository struct {
 	call             Caller
 	place, id, owner string
+	login            []byte
 }
 
 func (r repository) do(ctx context.Context, c *agentpb.RepositoryCall) (*agentpb.RepositoryResult, error) {
-	c.Place, c.Id, c.Owner = r.place, r.id, r.owner
+	c.Place, c.Login, c.Id, c.Owner = r.place, r.login, r.id, r.owner
 	return r.call(ctx, c)
 }
 
@@ -143,9 +144,9 @@ func (s *Service) anyHost(ctx context.Context, c *agentpb.RepositoryCall) (*agen
 
 // main returns the plan's repository, and second the repository of its copy.
 func (s *Service) main(p *model.BackupPlan) repository {
-	return repository{s.anyHost, p.Place, p.Repository, p.Owner}
+	return repository{s.anyHost, p.Place, p.Repository, p.Owner, p.Login}
 }
 
 func (s *Service) second(p *model.BackupPlan) repository {
-	return repository{s.anyHost, p.Copy.Place, p.Copy.Repository, p.Owner}
+	return repository{s.anyHost, p.Copy.Place, p.Copy.Repository, p.Owner, p.CopyLogin}
 }

@@ -256,6 +256,7 @@ func (p *RestorePlan) notePlan(tx *store.Tx, o RestoreOptions, instances int) er
 			return
 		}
 
+		plan.Login = p.login // these keys have just worked, and the saved ones may have been revoked
 		plan.Place, plan.Repository, plan.Owner, plan.FormerOwner = p.place, p.Repository, ids.New(ids.Cloud), p.found.Owner
 		plan.Access, plan.Since, plan.Trouble, plan.Problems, plan.Full = model.AccessWaiting, tx.Now(), "", nil, false
 		if o.Trial {
@@ -263,7 +264,7 @@ func (p *RestorePlan) notePlan(tx *store.Tx, o RestoreOptions, instances int) er
 		}
 		plan.Copy.Trouble = ""
 		if plan.Copy.Repository == p.Repository {
-			plan.Copy = model.BackupCopy{}
+			endCopy(plan)
 		}
 	})
 }

@@ -27,6 +27,7 @@ type Saved struct {
 type Source struct {
 	Call  Caller
 	Place string
+	Login []byte // of a bucket; nil means the environment's keys
 	Key   backupkey.Key
 	// Open reads a state that was unsealed. It must return the same rows for the same bytes.
 	Open func(name string, state []byte) (*Saved, error)
@@ -59,6 +60,7 @@ type RestorePlan struct {
 
 	saved  *Saved
 	place  string
+	login  []byte
 	found  *agentpb.RepositoryResult
 	newest string            // name of the newest state
 	later  store.Reader      // the newest readable state if it is not the chosen one, or nil
@@ -87,7 +89,7 @@ func (p *RestorePlan) DB() *store.Memory { return p.saved.DB }
 
 // States lists the saved states that may belong to the key, the newest first.
 func (s *Source) States(ctx context.Context) (*agentpb.RepositoryResult, []backupkey.StateName, error) {
-	found, err := repository{call: s.Call, place: s.Place}.inspect(ctx, &agentpb.RepositoryCall_Inspect{})
+	found, err := repository{call: s.Call, place: s.Place, login: s.Login}.inspect(ctx, &agentpb.RepositoryCall_Inspect{})
 	if err != nil {
 		return nil, nil, err
 	}
@@ -107,8 +109,8 @@ func (s *Source) Plan(ctx context.Context) (*RestorePlan, error) {
 	if err != nil {
 		return nil, err
 	}
-	p := &RestorePlan{Repository: found.Id, KeepHosts: s.KeepHosts, place: s.Place, found: found, newest: states[0].Name, damage: map[string]string{}, reason: map[string]string{}}
-	x := &planner{Source: s, RestorePlan: p, r: repository{call: s.Call, place: s.Place, id: found.Id}}
+	p := &RestorePlan{Repository: found.Id, KeepHosts: s.KeepHosts, place: s.Place, login: s.Login, found: found, newest: states[0].Name, damage: map[string]string{}, reason: map[string]string{}}
+	x := &planner{Source: s, RestorePlan: p, r: repository{call: s.Call, place: s.Place, id: found.Id, login: s.Login}}
 	if err := x.chooseState(ctx, states); err != nil {
 		return nil, err
 	}

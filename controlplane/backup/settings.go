@@ -28,6 +28,7 @@ type Settings struct {
 	VerifyDays int    `json:"verify_days,omitempty"`
 	// Machine is the host or server whose disk has the place, MachineNone or MachineAuto. In a Status, it is a name or empty.
 	Machine string `json:"machine,omitempty"`
+	LoginChange
 	// Replace creates a new repository although the place had one that is gone.
 	Replace bool `json:"replace,omitempty"`
 	// TakeOver claims a repository that another cloud owns.
@@ -67,7 +68,7 @@ func (s *Service) On(ctx context.Context, in Settings) error {
 		return err
 	}
 	for _, h := range capable(s.DB.Stale(), r.id) {
-		if _, err := (repository{s.on(h), r.place, r.id, r.owner}).inspect(ctx, &agentpb.RepositoryCall_Inspect{}); err != nil {
+		if _, err := (repository{s.on(h), r.place, r.id, r.owner, r.login}).inspect(ctx, &agentpb.RepositoryCall_Inspect{}); err != nil {
 			return apierr.New("InvalidRequest", "All hosts must be able to access the same repository at %s, but %v", r.place, err)
 		}
 	}
@@ -77,9 +78,10 @@ func (s *Service) On(ctx context.Context, in Settings) error {
 			next.Since = tx.Now()
 		}
 		if next.Access != model.AccessOwner && next.Repository != r.id { // the original cloud keeps its repositories
-			next.Copy, next.FormerOwner = model.BackupCopy{}, ""
+			endCopy(&next)
+			next.FormerOwner = ""
 		} else if next.Copy.Repository == r.id {
-			next.Copy = model.BackupCopy{}
+			endCopy(&next)
 		}
 		if !samePlace(next.Place, r.place) || next.Repository != r.id {
 			next.Machine, next.MachineStated = "", false
@@ -88,6 +90,7 @@ func (s *Service) On(ctx context.Context, in Settings) error {
 			return err
 		}
 		next.Enabled, next.Access, next.Place, next.Repository, next.Due = true, model.AccessOwner, r.place, r.id, tx.Now()
+		next.Login = r.login
 		return errors.Join(in.applyTo(&next), store.BackupPlans.Put(tx, &next))
 	})
 	if err == nil {
@@ -136,9 +139,15 @@ func (s *Service) acquire(ctx context.Context, p *model.BackupPlan, place string
 	if len(hosts) == 0 {
 		return repository{}, apierr.New("InvalidRequest", "No host that can store backups is up. Simulated hosts cannot store backups.")
 	}
-	r, hadOne := repository{call: s.on(hosts[0]), place: place, owner: p.Owner}, samePlace(place, p.Place) || samePlace(place, p.Copy.Place)
+	login, err := loginFor(s.DB.Stale(), p, place, in.LoginChange)
+	if err != nil {
+		return repository{}, err
+	}
+
+	r := repository{call: s.on(hosts[0]), place: place, owner: p.Owner, login: login}
+	hadOne := samePlace(place, p.Place) || samePlace(place, p.Copy.Place)
 	found, err := r.inspect(ctx, &agentpb.RepositoryCall_Inspect{Create: !hadOne || in.Replace})
-	if err != nil && hadOne && !in.Replace {
+	if err != nil && hadOne && !in.Replace && in.LoginChange == (LoginChange{}) {
 		return r, apierr.New("InvalidRequest", "%v. Mount the backup disk. If it is a new disk, add --replace.", err)
 	} else if err != nil {
 		return r, apierr.New("InvalidRequest", "%s cannot be used: %v", place, err)

@@ -146,22 +146,22 @@ func chooseHost(r store.Reader, name string) (*model.Host, error) {
 	return best, nil
 }
 
-// hostRepository is a snapshot repository, and the host that reads it. An empty place means the host's own repository.
-type hostRepository struct{ host, place, id string }
+// hostRepository is a snapshot repository, and the host that reads it.
+type hostRepository struct{ host, id string }
 
 // readerOf returns a repository with a host that has it. It is always the same host if possible, because that host
 // remembers the digests of the files.
-func readerOf(r store.Reader, place, id string) (hostRepository, error) {
+func readerOf(r store.Reader, id string) (hostRepository, error) {
 	for h := range store.Hosts.List(r) {
 		if canKeepCopies(h) && h.Mounts(id) {
-			return hostRepository{host: h.ID, place: place, id: id}, nil
+			return hostRepository{host: h.ID, id: id}, nil
 		}
 	}
 	return hostRepository{}, fmt.Errorf("no upgraded host that has the repository %s is up", id)
 }
 
 func (s *Service) askRepository(ctx context.Context, r hostRepository, in sitecopy.Request) (sitecopy.Reply, []byte, error) {
-	return s.ask(ctx, r.host, &agentpb.RepositoryCall{Place: r.place, Id: r.id}, in, nil)
+	return s.ask(ctx, r.host, &agentpb.RepositoryCall{Id: r.id}, in, nil)
 }
 
 // parcel is a copy that is ready to be sent. It is a sitecopy.Source, and gives out only its own files.

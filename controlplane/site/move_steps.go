@@ -172,7 +172,7 @@ func (s *Service) packRound(ctx context.Context, v store.View, site *model.Site,
 		if err != nil {
 			return nil, err
 		}
-		from, err := readerOf(v, "", x.Repository)
+		from, err := readerOf(v, x.Repository)
 		if err != nil {
 			return nil, err
 		}

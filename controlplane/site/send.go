@@ -137,7 +137,7 @@ func (s *Service) prepareBackup(ctx context.Context, site *model.Site, b *model.
 	if err != nil {
 		return nil, err
 	}
-	from, err := readerOf(s.DB.Stale(), contents.Place, contents.Repository)
+	from, err := readerOf(s.DB.Stale(), contents.Repository)
 	if err != nil {
 		return nil, err
 	}

@@ -71,6 +71,7 @@ func (s *snapshots) callRepository(ctx context.Context, c *agentpb.RepositoryCal
 		if r, _ := s.findInPools(ctx, c.Id); r != nil {
 			c.Place = r.String()
 		}
+		c.Login = s.place.LoginAt(c.Place)
 	}
 
 	result, err := snapshot.Caller{ImageFile: s.imageFile}.Call(ctx, c)

@@ -12,7 +12,6 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/hostagent/storage/blockserver"
-	"github.com/micacloud/mica/hostagent/storage/snapshot"
 	"github.com/micacloud/mica/imagestore/blocks"
 	"github.com/micacloud/mica/imagestore/repository"
 	"github.com/micacloud/mica/imagestore/sitestore"
@@ -42,7 +41,7 @@ func (s *snapshots) callSite(ctx context.Context, c *agentpb.RepositoryCall) (*a
 	var err error
 	if sitestore.IsForRepository(in.Op) {
 		var r *repository.Repository
-		if r, err = s.repositoryToSend(ctx, c); err == nil {
+		if r, err = s.localRepository(ctx, c.Id); err == nil {
 			reply, blob, err = s.sites.CallRepository(ctx, r, in)
 		}
 	} else {
@@ -52,16 +51,6 @@ func (s *snapshots) callSite(ctx context.Context, c *agentpb.RepositoryCall) (*a
 	reply.Failure = sitecopy.FailureOf(err)
 	text, err := json.Marshal(reply)
 	return &agentpb.RepositoryResult{SiteReply: text, Sealed: blob}, err
-}
-
-// repositoryToSend returns the repository that a call names. This host's own repository is already open, which saves a
-// request for each block.
-func (s *snapshots) repositoryToSend(ctx context.Context, c *agentpb.RepositoryCall) (*repository.Repository, error) {
-	r, err := s.localRepository(ctx, c.Id)
-	if err != nil && c.Place != "" {
-		return snapshot.OpenAt(ctx, c.Place, c.Id)
-	}
-	return r, err
 }
 
 // isSiteCopy reports whether a repository ID names another site's copy.
@@ -96,7 +85,7 @@ func (s *snapshots) locateSnapshot(ctx context.Context, want *agentpb.Volume, d 
 	if err != nil {
 		return err
 	}
-	d.Location, d.Repository = r.String(), r.ID
+	d.Location, d.Login, d.Repository = r.String(), s.place.LoginAt(r.String()), r.ID
 	return nil
 }
 

@@ -19,6 +19,7 @@ import (
 	"github.com/minio/minio-go/v7/pkg/credentials"
 	"golang.org/x/sync/errgroup"
 
+	"github.com/micacloud/mica/internal/aws/bucketlogin"
 	"github.com/micacloud/mica/internal/base/backoff"
 )
 
@@ -46,7 +47,9 @@ type Bucket struct {
 // NewBucket opens a bucket by a URL such as s3://bucket/prefix?endpoint=https://s3.example.org&region=eu-1. The default
 // endpoint is AWS. Credentials come from AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or from AWS's shared credentials
 // file.
-func NewBucket(location string) (*Bucket, error) {
+func NewBucket(location string) (*Bucket, error) { return newBucket(location, bucketlogin.Login{}) }
+
+func newBucket(location string, login bucketlogin.Login) (*Bucket, error) {
 	u, err := url.Parse(location)
 	if err != nil || u.Scheme != "s3" || u.Host == "" {
 		return nil, fmt.Errorf("invalid bucket URL %q: expected s3://BUCKET/PREFIX?endpoint=https://HOST&region=REGION", location)
@@ -78,13 +81,13 @@ func NewBucket(location string) (*Bucket, error) {
 	if b.prefix != "" {
 		b.prefix += "/"
 	}
-	if err := b.makeClients(e.Scheme == "https", q.Get("region")); err != nil {
+	if err := b.makeClients(e.Scheme == "https", q.Get("region"), login); err != nil {
 		return nil, fmt.Errorf("%s: %w", location, err)
 	}
 	return b, nil
 }
 
-func (b *Bucket) makeClients(secure bool, region string) error {
+func (b *Bucket) makeClients(secure bool, region string, login bucketlogin.Login) error {
 	t, err := minio.DefaultTransport(secure)
 	if err != nil {
 		return err
@@ -93,11 +96,19 @@ func (b *Bucket) makeClients(secure bool, region string) error {
 	if secure { // a backup opens hundreds of connections, and sends large bodies on each
 		t.TLSClientConfig.ClientSessionCache, t.TLSClientConfig.DynamicRecordSizingDisabled = tls.NewLRUClientSessionCache(0), true
 	}
+	if secure && login.CA != "" {
+		if t.TLSClientConfig.RootCAs, err = login.Roots(); err != nil {
+			return err
+		}
+	}
 
 	b.transport = &transport{RoundTripper: t}
 	b.options = minio.Options{
 		Secure: secure, Region: region, MaxRetries: 1, Transport: b.transport,
 		Creds: credentials.NewChainCredentials([]credentials.Provider{&credentials.EnvAWS{}, &credentials.FileAWSCredentials{}}),
+	}
+	if login.AccessKey != "" {
+		b.options.Creds = credentials.NewStaticV4(login.AccessKey, login.SecretKey, "")
 	}
 	if b.client, err = minio.New(b.host, &b.options); err != nil {
 		return err

@@ -16,6 +16,7 @@ import (
 
 	"github.com/klauspost/compress/zstd"
 
+	"github.com/micacloud/mica/internal/aws/bucketlogin"
 	"github.com/micacloud/mica/internal/ceph"
 )
 
@@ -40,9 +41,16 @@ type Repository struct {
 }
 
 // At returns the storage at a location, which is a bucket's URL or a folder's absolute path.
-func At(location string) (Blobs, error) {
+func At(location string) (Blobs, error) { return AtWith(location, nil) }
+
+// AtWith is At with a bucket's own keys and CA, as bucketlogin encodes them.
+func AtWith(location string, login []byte) (Blobs, error) {
 	if strings.Contains(location, "://") {
-		return NewBucket(location)
+		decoded, err := bucketlogin.Decode(login)
+		if err != nil {
+			return nil, err
+		}
+		return newBucket(location, decoded)
 	}
 	if !filepath.IsAbs(location) {
 		return nil, fmt.Errorf("%q: a repository must be an absolute path or s3://BUCKET/PREFIX?endpoint=https://HOST", location)

@@ -35,6 +35,7 @@ type UseRepository struct {
 	Waiting       bool   `protobuf:"varint,6,opt,name=waiting,proto3" json:"waiting,omitempty"`
 	FormerOwner   string `protobuf:"bytes,4,opt,name=former_owner,json=formerOwner,proto3" json:"former_owner,omitempty"`
 	ReadOnly      bool   `protobuf:"varint,5,opt,name=read_only,json=readOnly,proto3" json:"read_only,omitempty"`
+	Login         []byte `protobuf:"bytes,2600,opt,name=login,proto3" json:"login,omitempty"` // the bucket's keys and CA, as package bucketlogin encodes them; needs the host feature "sites"
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -109,6 +110,13 @@ func (x *UseRepository) GetReadOnly() bool {
 		return x.ReadOnly
 	}
 	return false
+}
+
+func (x *UseRepository) GetLogin() []byte {
+	if x != nil {
+		return x.Login
+	}
+	return nil
 }
 
 type RepositoryUsed struct {
@@ -239,6 +247,7 @@ type RepositoryCall struct {
 	Id         string                 `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"`                                       // of the repository that must be at the place; empty accepts any
 	Owner      string                 `protobuf:"bytes,3,opt,name=owner,proto3" json:"owner,omitempty"`                                 // operations that write or delete fail unless this cloud owns the repository
 	PeerCopies bool                   `protobuf:"varint,1900,opt,name=peer_copies,json=peerCopies,proto3" json:"peer_copies,omitempty"` // instead of place: the repository in HostStatus.peer_copies
+	Login      []byte                 `protobuf:"bytes,2601,opt,name=login,proto3" json:"login,omitempty"`                              // for place, as in UseRepository
 	// Types that are valid to be assigned to Operation:
 	//
 	//	*RepositoryCall_Inspect_
@@ -315,6 +324,13 @@ func (x *RepositoryCall) GetPeerCopies() bool {
 		return x.PeerCopies
 	}
 	return false
+}
+
+func (x *RepositoryCall) GetLogin() []byte {
+	if x != nil {
+		return x.Login
+	}
+	return nil
 }
 
 func (x *RepositoryCall) GetOperation() isRepositoryCall_Operation {
@@ -1162,6 +1178,7 @@ type RepositoryCall_Mirror struct {
 	Id            string                 `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"`
 	Folders       []string               `protobuf:"bytes,3,rep,name=folders,proto3" json:"folders,omitempty"`
 	Keep          []string               `protobuf:"bytes,4,rep,name=keep,proto3" json:"keep,omitempty"`
+	Login         []byte                 `protobuf:"bytes,2600,opt,name=login,proto3" json:"login,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1224,18 +1241,26 @@ func (x *RepositoryCall_Mirror) GetKeep() []string {
 	return nil
 }
 
+func (x *RepositoryCall_Mirror) GetLogin() []byte {
+	if x != nil {
+		return x.Login
+	}
+	return nil
+}
+
 var File_repository_proto protoreflect.FileDescriptor
 
 const file_repository_proto_rawDesc = "" +
 	"\n" +
-	"\x10repository.proto\x12\rmica.agent.v1\"\xa5\x01\n" +
+	"\x10repository.proto\x12\rmica.agent.v1\"\xbc\x01\n" +
 	"\rUseRepository\x12\x14\n" +
 	"\x05place\x18\x01 \x01(\tR\x05place\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\tR\x02id\x12\x14\n" +
 	"\x05owner\x18\x03 \x01(\tR\x05owner\x12\x18\n" +
 	"\awaiting\x18\x06 \x01(\bR\awaiting\x12!\n" +
 	"\fformer_owner\x18\x04 \x01(\tR\vformerOwner\x12\x1b\n" +
-	"\tread_only\x18\x05 \x01(\bR\breadOnly\"\xce\x01\n" +
+	"\tread_only\x18\x05 \x01(\bR\breadOnly\x12\x15\n" +
+	"\x05login\x18\xa8\x14 \x01(\fR\x05login\"\xce\x01\n" +
 	"\x0eRepositoryUsed\x12\x16\n" +
 	"\x06copied\x18\x01 \x03(\tR\x06copied\x12;\n" +
 	"\x04left\x18\x02 \x03(\v2'.mica.agent.v1.RepositoryUsed.LeftEntryR\x04left\x12.\n" +
@@ -1247,13 +1272,14 @@ const file_repository_proto_rawDesc = "" +
 	"FolderDisk\x12\x14\n" +
 	"\x05local\x18\x01 \x01(\bR\x05local\x12\x1e\n" +
 	"\vin_data_dir\x18\x02 \x01(\bR\tinDataDir\x12%\n" +
-	"\x0eserver_address\x18\x03 \x01(\tR\rserverAddress\"\x86\r\n" +
+	"\x0eserver_address\x18\x03 \x01(\tR\rserverAddress\"\xb4\r\n" +
 	"\x0eRepositoryCall\x12\x14\n" +
 	"\x05place\x18\x01 \x01(\tR\x05place\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\tR\x02id\x12\x14\n" +
 	"\x05owner\x18\x03 \x01(\tR\x05owner\x12 \n" +
 	"\vpeer_copies\x18\xec\x0e \x01(\bR\n" +
-	"peerCopies\x12A\n" +
+	"peerCopies\x12\x15\n" +
+	"\x05login\x18\xa9\x14 \x01(\fR\x05login\x12A\n" +
 	"\ainspect\x18\x04 \x01(\v2%.mica.agent.v1.RepositoryCall.InspectH\x00R\ainspect\x12;\n" +
 	"\x05claim\x18\x05 \x01(\v2#.mica.agent.v1.RepositoryCall.ClaimH\x00R\x05claim\x12E\n" +
 	"\tput_state\x18\x06 \x01(\v2&.mica.agent.v1.RepositoryCall.PutStateH\x00R\bputState\x12\x1d\n" +
@@ -1302,12 +1328,13 @@ const file_repository_proto_rawDesc = "" +
 	"\x06digest\x18\x01 \x01(\tR\x06digest\x12\x16\n" +
 	"\x06folder\x18\x02 \x01(\tR\x06folder\x12\x10\n" +
 	"\x03key\x18\x03 \x01(\fR\x03key\x12\x14\n" +
-	"\x05reuse\x18\x04 \x01(\bR\x05reuse\x1a\\\n" +
+	"\x05reuse\x18\x04 \x01(\bR\x05reuse\x1as\n" +
 	"\x06Mirror\x12\x14\n" +
 	"\x05place\x18\x01 \x01(\tR\x05place\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\tR\x02id\x12\x18\n" +
 	"\afolders\x18\x03 \x03(\tR\afolders\x12\x12\n" +
-	"\x04keep\x18\x04 \x03(\tR\x04keepB\v\n" +
+	"\x04keep\x18\x04 \x03(\tR\x04keep\x12\x15\n" +
+	"\x05login\x18\xa8\x14 \x01(\fR\x05loginB\v\n" +
 	"\toperation\"\x89\x02\n" +
 	"\x10RepositoryResult\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x14\n" +

@@ -72,7 +72,7 @@ func (s *serverProcess) fetchBackedUpImage(ctx context.Context, p *model.BackupP
 	} else if !errors.Is(err, imagestore.ErrNotFound) {
 		return err
 	}
-	file, err := snapshot.OpenImage(ctx, p.Place, p.Repository, key.ImageFolder(digest), key.ImageKey())
+	file, err := snapshot.OpenImage(ctx, p.Place, p.Login, p.Repository, key.ImageFolder(digest), key.ImageKey())
 	if err != nil {
 		return err
 	}

@@ -19,6 +19,9 @@ type BackupPlan struct {
 
 	Place      string // a folder's path or a bucket's URL, as hosts reach it
 	Repository string // the id of the repository at Place
+	// Login has the keys and the CA of the bucket at Place, as package bucketlogin encodes them. CopyLogin is the same for Copy.
+	Login     []byte `since:"26" sealed:"own"`
+	CopyLogin []byte `since:"26" sealed:"own"`
 	// Machine is the ID of the host or the server whose disk has Place. It is empty if Place is outside the cloud's machines.
 	Machine string `since:"23,optional"`
 	// MachineStated says that the operator has stated Machine. Otherwise Mica derives it from the hosts' reports.

@@ -10,6 +10,7 @@ type Disk struct {
 	Open []string
 
 	Location   string // of the repository, as the agent has it; for another site's copy, the directory of its store
+	Login      []byte // of a bucket, as package bucketlogin encodes it
 	Relay      string // instead of Location: the socket through which the agent reads another host's repository
 	Repository string // its id
 	Snapshot   string

@@ -38,7 +38,7 @@ type Server struct {
 
 	mu           sync.Mutex
 	disks        map[string]*disk
-	repositories map[string]*repository.Repository // by location and id
+	repositories map[string]*repository.Repository // by location, id and login
 }
 
 // Run serves until ctx ends, or until nobody has been connected for a while. It returns at once if another server has
@@ -166,13 +166,14 @@ func (s *Server) serve(ctx context.Context, want Disk) (problem string, err erro
 
 // open opens a snapshot, and checks that the repository's ID has not changed.
 func (s *Server) open(ctx context.Context, want Disk) (*repository.Disk, error) {
-	r := s.repositories[want.Location+" "+want.Repository]
+	key := want.Location + " " + want.Repository + " " + string(want.Login)
+	r := s.repositories[key]
 	if r == nil {
 		var err error
 		if r, err = want.OpenRepository(ctx); err != nil {
 			return nil, err
 		}
-		s.repositories[want.Location+" "+want.Repository] = r
+		s.repositories[key] = r
 	}
 	line, err := r.Lineage(want.Key)
 	if err != nil {

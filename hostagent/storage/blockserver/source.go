@@ -23,7 +23,7 @@ func (d Disk) OpenRepository(ctx context.Context) (*repository.Repository, error
 		return sitestore.Open(d.Location).Repository(ctx, d.Repository, root)
 	}
 
-	blobs, err := repository.At(d.Location)
+	blobs, err := repository.AtWith(d.Location, d.Login)
 	if err != nil {
 		return nil, err
 	}

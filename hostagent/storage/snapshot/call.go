@@ -24,7 +24,7 @@ type Caller struct {
 // Call performs one operation.
 func (c Caller) Call(ctx context.Context, call *agentpb.RepositoryCall) (*agentpb.RepositoryResult, error) {
 	brief := repository.WithShortRetries(ctx) // the caller reports an unavailable repository, and retries
-	r, err := openAt(brief, call.Place, call.Id, call.GetInspect().GetCreate())
+	r, err := openAt(brief, call.Place, call.Login, call.Id, call.GetInspect().GetCreate())
 	if err != nil {
 		return nil, err
 	}
@@ -85,25 +85,21 @@ func (c Caller) change(ctx context.Context, r *repository.Repository, call *agen
 	return errors.New("unknown operation: this agent is older than the server")
 }
 
-// stores has the Blobs of each place, so that the calls of a backup share the connections to a bucket.
+// stores has the Blobs of each place and login, so that the calls of a backup share the connections to a bucket.
 var stores sync.Map
 
-// OpenAt opens the repository with an ID at a place.
-func OpenAt(ctx context.Context, place, id string) (*repository.Repository, error) {
-	return openAt(repository.WithShortRetries(ctx), place, id, false)
-}
-
 // openAt opens a repository, which also checks that it still exists.
-func openAt(ctx context.Context, place, id string, create bool) (_ *repository.Repository, err error) {
-	blobs, err := repository.At(place)
+func openAt(ctx context.Context, place string, login []byte, id string, create bool) (_ *repository.Repository, err error) {
+	blobs, err := repository.AtWith(place, login)
 	if err != nil {
 		return nil, err
 	}
-	shared, _ := stores.LoadOrStore(place, blobs)
+	key := [2]string{place, string(login)}
+	shared, _ := stores.LoadOrStore(key, blobs)
 	blobs = shared.(repository.Blobs)
 	defer func() {
 		if err != nil { // the next call reads the credentials again
-			stores.Delete(place)
+			stores.Delete(key)
 		}
 	}()
 	if id != "" || create {
@@ -158,7 +154,7 @@ func check(ctx context.Context, r *repository.Repository, owner string, in *agen
 }
 
 func mirror(ctx context.Context, from *repository.Repository, owner string, in *agentpb.RepositoryCall_Mirror) error {
-	to, err := openAt(ctx, in.Place, in.Id, false)
+	to, err := openAt(ctx, in.Place, in.Login, in.Id, false)
 	if err == nil {
 		err = to.CheckOwner(ctx, owner)
 	}
@@ -223,8 +219,8 @@ func hasDigest(ctx context.Context, line *repository.Lineage, folder, digest str
 }
 
 // OpenImage returns the file of an image that StoreImage stored.
-func OpenImage(ctx context.Context, place, id, folder string, key []byte) (io.Reader, error) {
-	r, err := openAt(ctx, place, id, false)
+func OpenImage(ctx context.Context, place string, login []byte, id, folder string, key []byte) (io.Reader, error) {
+	r, err := openAt(ctx, place, login, id, false)
 	if err != nil {
 		return nil, err
 	}

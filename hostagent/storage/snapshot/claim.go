@@ -19,6 +19,7 @@ import (
 // claim is what the servers last said about the repository of the backups. A host without backups has none.
 type claim struct {
 	Place       string            `json:"place"`
+	Login       []byte            `json:"login,omitempty"`
 	ID          string            `json:"id"`
 	Owner       string            `json:"owner"`
 	Waiting     bool              `json:"waiting,omitempty"`
@@ -44,7 +45,7 @@ func (p *Place) readClaim() (c claim, err error) {
 }
 
 func (c claim) open(ctx context.Context) (*repository.Repository, error) {
-	blobs, err := repository.At(c.Place)
+	blobs, err := repository.AtWith(c.Place, c.Login)
 	if err != nil {
 		return nil, err
 	}
@@ -60,7 +61,10 @@ func (p *Place) Use(ctx context.Context, u *agentpb.UseRepository, hold func() (
 	p.using.Lock()
 	defer p.using.Unlock()
 	old, _ := p.readClaim() // a damaged one is replaced
-	next := claim{Place: u.Place, ID: u.Id, Owner: u.Owner, Waiting: u.Waiting, FormerOwner: u.FormerOwner, ReadOnly: u.ReadOnly, Copied: old.Copied, Left: map[string]string{}}
+	next := claim{
+		Place: u.Place, Login: u.Login, ID: u.Id, Owner: u.Owner, Waiting: u.Waiting, FormerOwner: u.FormerOwner, ReadOnly: u.ReadOnly,
+		Copied: old.Copied, Left: map[string]string{},
+	}
 	maps.Copy(next.Left, old.Left)
 	to, err := next.open(ctx)
 	if err != nil {

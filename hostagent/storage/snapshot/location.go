@@ -36,6 +36,16 @@ func (p *Place) Where() string {
 	return p.Location
 }
 
+// LoginAt returns the keys and the CA that the servers have given this host for a location, or nil.
+func (p *Place) LoginAt(location string) []byte {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if location != p.claim.Place {
+		return nil
+	}
+	return p.claim.Login
+}
+
 // Repository returns the repository, or an error that says why it is unavailable.
 func (p *Place) Repository(ctx context.Context) (*repository.Repository, error) {
 	p.mu.Lock()

@@ -23,6 +23,10 @@ import (
 type disaster struct {
 	old, new *machine
 	place    string
+	// login has the flags with which the place is reached.
+	login []string
+	// afterBackups runs before the old machine is destroyed, if it is set.
+	afterBackups func()
 	// loseStorage runs after the old machine was destroyed, if it is set.
 	loseStorage func()
 	// loseRepository puts the repository out of the new machine's reach.
@@ -43,19 +47,22 @@ func (d disaster) run(t *testing.T) (volumes []string) {
 	old.ec2("DetachVolume", "VolumeId", detached)
 	old.until("<status>available<", "DescribeVolumes", "VolumeId.1", detached)
 
-	key := old.backupsOn(d.place)
+	key := old.backupsOn(d.place, d.login...)
 	old.backUp()
 	wantRunning := old.scribble(running) // the restore needs blocks of both backups
 	old.backUp()
 	old.scribble(running) // is lost
 	before := old.ec2("DescribeInstances", "InstanceId.1", running)
+	if d.afterBackups != nil {
+		d.afterBackups()
+	}
 	old.destroy()
 	if d.loseStorage != nil {
 		d.loseStorage()
 	}
 
 	m := d.new
-	m.find(`Restored 5 volumes, 2 instances and 1 image from \S+ Missing: 0\.`, m.restore(d.place, key).succeeds())
+	m.find(`Restored 5 volumes, 2 instances and 1 image from \S+ Missing: 0\.`, m.restore(d.place, key, d.login...).succeeds())
 	d.loseRepository()
 	m.up()
 	m.wantState(stopped, "stopped")

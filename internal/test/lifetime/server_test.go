@@ -231,7 +231,7 @@ func (c *cloud) openState(_ string, saved []byte) (*backup.Saved, error) {
 
 // fetchImage checks that the backups have the image. Hosts get it from memory.
 func (c *cloud) fetchImage(ctx context.Context, p *model.BackupPlan, key backupkey.Key, digest string) error {
-	file, err := snapshots.OpenImage(ctx, p.Place, p.Repository, key.ImageFolder(digest), key.ImageKey())
+	file, err := snapshots.OpenImage(ctx, p.Place, p.Login, p.Repository, key.ImageFolder(digest), key.ImageKey())
 	if err != nil {
 		return err
 	}

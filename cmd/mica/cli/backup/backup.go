@@ -61,6 +61,9 @@ func backupOnCommand() *cobra.Command {
 			if in.Place, err = backupPlace(args[0]); err != nil {
 				return err
 			}
+			if in.LoginChange, err = loginChangeOf(cmd); err != nil {
+				return err
+			}
 			for name, value := range map[string]*int{
 				"every": &in.Hours, "keep": &in.Keep, "verify-days": &in.VerifyDays,
 			} {
@@ -96,6 +99,7 @@ func backupOnCommand() *cobra.Command {
 		"create a new repository at the same location, after its disk or bucket was replaced")
 	f.BoolVar(&in.TakeOver, "take-over", false,
 		"take over a repository that another cloud owns; that cloud can no longer back up to it")
+	addLoginFlags(c)
 	return c
 }
 
@@ -203,6 +207,9 @@ func backupCopyCommand() *cobra.Command {
 			if in.Place, err = backupPlace(args[0]); err != nil {
 				return err
 			}
+			if in.LoginChange, err = loginChangeOf(cmd); err != nil {
+				return err
+			}
 			out, err := cli.Put[backup.Status](cmd, "/v1/backups/copy", in)
 			return cli.Result(cmd, out, err, func() { printCopy(cmd, out.Copy) })
 		},
@@ -210,6 +217,7 @@ func backupCopyCommand() *cobra.Command {
 	c.Flags().BoolVar(&off, "off", false, "stop copying; the second repository is not deleted")
 	c.Flags().BoolVar(&in.Replace, "replace", false,
 		"create a new repository at the same location, after its disk or bucket was replaced")
+	addLoginFlags(c)
 	return c
 }
 

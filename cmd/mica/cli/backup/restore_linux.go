@@ -72,6 +72,7 @@ func RestoreCommand() *cobra.Command {
 	f.BoolVar(&r.up, "up", false, "also run the cloud until the restore finishes, then exit; instances keep running")
 	f.BoolVar(&r.keepHosts, "keep-hosts", false,
 		"restore only the server; surviving hosts keep their guests and their newest data")
+	addLoginFlags(c)
 	c.MarkFlagsMutuallyExclusive("keep-hosts", "trial")
 	c.MarkFlagsMutuallyExclusive("keep-hosts", "stopped")
 	return c
@@ -93,7 +94,15 @@ func (r *cloudRestore) source(place string) (*backup.Source, error) {
 	if r.from != "" && r.at != "" {
 		return nil, errors.New("specify either --from or --at, not both")
 	}
-	src.Place, err = backupPlace(place)
+	if src.Place, err = backupPlace(place); err != nil {
+		return nil, err
+	}
+
+	change, err := loginChangeOf(r.cmd)
+	if err != nil {
+		return nil, err
+	}
+	src.Login, err = change.Apply(src.Place, nil)
 	return src, err
 }
 
