@@ -166,6 +166,9 @@ func (s *snapshots) reconcile(ctx context.Context, key string) (time.Duration, e
 	defer s.relocateMu.RUnlock()
 
 	item := s.a.assignments.Item(key)
+	if item.GetLine() != nil && !s.held.assignmentsReceived.Load() {
+		return time.Second, nil // the saved assignment may be from before a restore, which has brought its deleted snapshots back
+	}
 	if l := item.GetLine(); l != nil && (s.a.transfers.writesAny(l.Deleted) || s.held.writesAny(l.Deleted)) {
 		return 200 * time.Millisecond, nil
 	} else if l != nil {

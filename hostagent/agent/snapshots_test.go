@@ -3,6 +3,8 @@ package agent
 import (
 	"io"
 	"log/slog"
+	"os"
+	"path/filepath"
 	"testing"
 
 	"github.com/micacloud/mica/hostagent/hypervisor/sim"
@@ -67,6 +69,34 @@ func TestASnapshotWhoseGuestDied(t *testing.T) {
 		}
 		if !c.final && s.begun["snap-1"] {
 			t.Error("its guest would start before the snapshot is begun again")
+		}
+	}
+}
+
+// A restore can bring back a snapshot that the host was told to delete before it restarted.
+func TestASavedAssignmentDeletesNoSnapshot(t *testing.T) {
+	dir, repository := t.TempDir(), t.TempDir()
+	store, err := imagestore.Open(dir)
+	require.NoError(t, err)
+	defer store.Close()
+	none, err := sim.New(sim.Options{})
+	require.NoError(t, err)
+	a, err := New(Config{DataDir: dir, RunDir: t.TempDir(), Images: store, Hypervisor: none, Log: slog.New(slog.DiscardHandler), Repository: repository})
+	require.NoError(t, err)
+
+	manifest := filepath.Join(repository, "snap-1", "manifest")
+	require.NoError(t, os.Mkdir(filepath.Dir(manifest), 0o700))
+	require.NoError(t, os.WriteFile(manifest, nil, 0o600))
+	line := &agentpb.Line{Id: "snap-1", Key: make([]byte, 32), Deleted: []string{"snap-1"}}
+	_, err = a.assignments.Apply(&agentpb.Update{Complete: true, Seq: 1, Put: []*agentpb.Item{{Key: "line/snap-1", Value: &agentpb.Item_Line{Line: line}}}})
+	require.NoError(t, err)
+
+	for _, confirmed := range []bool{false, true} {
+		a.snapshots.held.assignmentsReceived.Store(confirmed)
+		_, err := a.snapshots.reconcile(t.Context(), "line/snap-1")
+		require.NoError(t, err)
+		if _, err := os.Stat(manifest); (err != nil) != confirmed {
+			t.Errorf("confirmed by a server: %t; the manifest: %v", confirmed, err)
 		}
 	}
 }
