@@ -63,6 +63,12 @@ func (s *Service) Move(ctx context.Context, name string, in MoveRequest) (*Plan,
 		return nil, conflict("nothing was changed, because %s cannot move: %s", plan.Instances[n].Name, plan.Instances[n].Error)
 	}
 
+	if !site.SendsBackups() { // the other site fetches the copies from here
+		if err := s.ensureStore(ctx, site); err != nil {
+			return nil, err
+		}
+	}
+
 	key := make([]byte, 32)
 	_, _ = rand.Read(key)
 	return plan, s.update(ctx, "BeginSiteMove", func(tx *store.Tx) error {

@@ -222,7 +222,7 @@ func awaitReceipt(d *record, r *job.Run) error {
 	case answer.Move == "":
 		return job.Wait("accept the move there with `mica site recover` and the name that it has for this site; the instances keep running")
 	case answer.Has != d.Root:
-		return job.Wait("it is receiving the disks")
+		return job.Wait("%s", answer.Progress)
 	}
 	return nil
 }
@@ -319,7 +319,7 @@ func (s *Service) awaitArrival(d *record, r *job.Run) error {
 	}
 	answer := answerFor(site, r.Job.ID)
 	if !answer.Ended {
-		return waitFor(site, "")
+		return waitFor(site, answer.Progress)
 	}
 
 	for _, result := range d.at(stageMove) {

@@ -148,7 +148,10 @@ func believable(r store.Reader, news link.News) link.News {
 	}
 	if a := news.Answer; a != nil {
 		arrived := slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(a.Arrived))), func(id string) bool { return !isOurs(id) })
-		out.Answer = &link.Answer{Move: shortText(a.Move), Has: a.Has, Ended: a.Ended, Arrived: arrived, Error: recovery.Printable(a.Error)}
+		out.Answer = &link.Answer{
+			Move: shortText(a.Move), Has: a.Has, Progress: recovery.Printable(a.Progress),
+			Ended: a.Ended, Arrived: arrived, Error: recovery.Printable(a.Error),
+		}
 	}
 	return out
 }

@@ -50,7 +50,7 @@ func (s *Service) answerTo(r store.Reader, site *model.Site) *link.Answer {
 			continue
 		}
 
-		answer := &link.Answer{Move: offer.Move, Has: d.Root, Ended: !j.Active(), Error: j.Error}
+		answer := &link.Answer{Move: offer.Move, Has: d.Root, Progress: s.engine.Progress(j), Ended: !j.Active(), Error: j.Error}
 		for _, result := range d.Results {
 			if result.Arrived { // even if it has not started
 				answer.Arrived = append(answer.Arrived, result.ID)

@@ -185,9 +185,20 @@ func (s *Service) placeStore(ctx context.Context, site *model.Site, in Settings)
 	return storePlace{h.ID, made.Dir}, nil
 }
 
-// ensureStore gives a site a store for a move, if it has none.
+// ensureStore gives a site a store for a move. A store that keeps no backups is simply replaced when its host or its disk is gone.
 func (s *Service) ensureStore(ctx context.Context, site *model.Site) error {
-	place, err := s.placeStore(ctx, site, Settings{})
+	_, unusable := s.storeOf(site).call(ctx, sitecopy.OpList, sitecopy.Request{})
+	if unusable == nil {
+		return nil
+	}
+	if site.Invited {
+		return conflict("the storage for %s cannot be used: %v; repair it, or choose another with `mica site set %[1]s --host HOST`", site.Name, unusable)
+	}
+	if err := checkUnused(s.DB.Stale(), site); err != nil {
+		return err
+	}
+
+	place, err := s.placeStore(ctx, &model.Site{Name: site.Name}, Settings{})
 	if err != nil {
 		return err
 	}

@@ -72,6 +72,8 @@ type Answer struct {
 	Move string `json:"move"`
 	// Has is the newest copy that the speaker has completely.
 	Has sitecopy.Digest `json:"has,omitzero"`
+	// Progress says what the speaker's job is doing.
+	Progress string `json:"progress,omitempty"`
 	// Ended means that the speaker creates no more instances. Arrived then has the listener's IDs of those that it has.
 	Ended   bool     `json:"ended,omitempty"`
 	Arrived []string `json:"arrived,omitempty"`
