@@ -244,6 +244,9 @@ func (s Sender) addInterface(to *Instance, n *model.Interface) {
 	if len(n.IPv6)+len(n.IPv6Prefixes) > 0 {
 		to.Omitted = append(to.Omitted, "its IPv6 addresses")
 	}
+	if n.Tracking != (model.ConnectionTracking{}) {
+		to.Omitted = append(to.Omitted, "its timeouts for connection tracking")
+	}
 	to.Interfaces = append(to.Interfaces, out)
 }
 

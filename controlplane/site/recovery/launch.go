@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/aws/customtype"
 	"github.com/micacloud/mica/internal/guest/requirements"
 )
 
@@ -127,7 +128,7 @@ type variant struct {
 // launchSomehow launches the instance as it was. If that fails, it gives up the type and then the public address, because
 // after the loss of a site a running instance is worth more than either.
 func (b *builder) launchSomehow(i *Instance, image string) (id string, err error) {
-	var first error
+	var first, last error
 	for _, v := range []variant{{}, {sized: true}, {private: true}, {sized: true, private: true}} {
 		if (v.sized && i.VCPUs == 0) || (v.private && !b.getsAutomaticAddress(i)) {
 			continue
@@ -139,7 +140,7 @@ func (b *builder) launchSomehow(i *Instance, image string) (id string, err error
 		})
 		if err != nil {
 			b.notes = b.notes[:notes]
-			first = cmp.Or(first, err)
+			first, last = cmp.Or(first, err), err
 			continue
 		}
 
@@ -151,15 +152,15 @@ func (b *builder) launchSomehow(i *Instance, image string) (id string, err error
 		}
 		return id, nil
 	}
-	return "", first
+
+	if Reason(last) == Reason(first) {
+		return "", first
+	}
+	return "", fmt.Errorf("%s A launch with less has failed too: %s", Reason(first), Reason(last))
 }
 
 func sizedType(i *Instance) string {
-	family := "custom"
-	if i.Arch == "arm64" {
-		family = "customg"
-	}
-	return fmt.Sprintf("%s.%dcpu-%dmib", family, i.VCPUs, i.MemoryMiB)
+	return customtype.Size{VCPUs: i.VCPUs, MemoryMiB: i.MemoryMiB, Arch: i.Arch}.Name()
 }
 
 // getsAutomaticAddress reports whether the launch assigns the instance's public address. Otherwise it gets an Elastic IP or none.
