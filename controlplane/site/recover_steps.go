@@ -228,7 +228,7 @@ const bootLimit = 10 * time.Minute
 func awaitGuests(d *record, r *job.Run) error {
 	waiting := d.at(stageBoot)
 	for _, result := range waiting {
-		switch answered, err := hasAnswered(r, result); {
+		switch answered, err := hasAnswered(r.View, result.Instance); {
 		case err != nil:
 			result.fail(err.Error())
 		case answered:
@@ -244,8 +244,8 @@ func awaitGuests(d *record, r *job.Run) error {
 	return nil
 }
 
-func hasAnswered(r *job.Run, result *Result) (bool, error) {
-	i := store.Instances.Get(r, result.Instance)
+func hasAnswered(r store.View, instance string) (bool, error) {
+	i := store.Instances.Get(r, instance)
 	if i == nil {
 		return false, errors.New("it was terminated")
 	}

@@ -66,7 +66,7 @@ func TestARefusedInstanceLeavesNothing(t *testing.T) {
 		"InvalidParameterValue":     func(_ *Description, i *Instance) { i.Interfaces[0].Addresses[0] = netip.MustParseAddr("10.200.0.1") },
 		"mica:mac":                  func(_ *Description, i *Instance) { i.Interfaces[0].MAC = "'/><disk/>" },
 		"mica:uuid":                 func(_ *Description, i *Instance) { i.Tags[model.TagUUID] = "</uuid>" },
-		"VcpuLimitExceeded":         func(_ *Description, i *Instance) { i.Type, i.Settings = "m5.24xlarge", nil },
+		"VcpuLimitExceeded":         func(_ *Description, i *Instance) { i.Type, i.VCPUs = "m5.24xlarge", 96 },
 	} {
 		d, err := altered(t, good, change)
 		require.NoError(t, err)
