@@ -1,6 +1,7 @@
 package site
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -46,6 +47,8 @@ type Sending struct {
 	// Newer counts the instances that were launched after that backup.
 	Newer   int      `json:"newer,omitempty"`
 	Omitted []string `json:"omitted,omitempty"`
+	// Trouble says why the last contact or the last copy has failed. It becomes a problem only when it lasts.
+	Trouble string `json:"trouble,omitempty"`
 	// AwaitsDisk says that the copies pause until the site has imported a disk.
 	AwaitsDisk bool              `json:"awaits_disk,omitempty"`
 	Storage    model.SiteStorage `json:"storage"`
@@ -125,6 +128,7 @@ func (s *Service) statusOf(v store.View, site *model.Site) Status {
 
 func sendingOf(v store.View, site *model.Site, news link.News) *Sending {
 	out := &Sending{URL: site.URL, Rate: site.Rate, AwaitsDisk: awaitsDisk(site), Storage: site.Kept, Drill: news.Drill}
+	out.Trouble = cmp.Or(site.Trouble, site.Sent.Trouble)
 
 	// What this cloud has sent counts only while the site says that it has a whole copy.
 	if site.Sent.Root == "" || site.Kept.Newest == "" || site.Kept.Incomplete {

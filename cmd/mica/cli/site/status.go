@@ -78,6 +78,7 @@ func printStatus(cmd *cobra.Command, s site.Status) {
 		cli.Detail(out, "address", to.URL)
 		cli.Detail(out, "rate", cli.Either(to.Rate == 0, "no limit", fmt.Sprintf("%g Mbit/s", float64(to.Rate)/1e6)))
 		cli.Detail(out, "newest", cli.Either(to.Made.IsZero(), "none yet", cli.Local(to.Made)+", with "+cli.Counted(to.Instances, "instance")))
+		cli.Detail(out, "failing", cli.Printable(to.Trouble))
 		cli.Detail(out, "paused", cli.Either(to.AwaitsDisk, "until the site has imported the disk, or you run `mica site copy`", ""))
 		cli.Detail(out, "not there", cli.Map(to.Omitted, cli.Printable)...)
 		printStorage(cmd, to.Storage, to.Drill)
@@ -101,7 +102,9 @@ func printStorage(cmd *cobra.Command, s model.SiteStorage, drill model.SiteDrill
 		cli.Detail(out, "storage", fmt.Sprintf("%s of %s for %s; each stays for %s after the next has arrived",
 			units.FormatBytes(s.Used), units.FormatBytes(s.Quota), cli.Counted(s.Copies, "backup"), cli.Counted(int(s.Keep/units.Day), "day")))
 	}
-	cli.Detail(out, "verified", localOr(s.Verified, "when each block arrived"))
+	if s.Copies > 0 {
+		cli.Detail(out, "verified", localOr(s.Verified, "when each block arrived"))
+	}
 	cli.Detail(out, "drill", drillText(drill))
 }
 
