@@ -52,7 +52,7 @@ func singleCopies(v store.Reader) map[string]map[copies.Kind]int {
 		o.OnlyState = store.Servers.Len(v) == 0
 		losesState := o.losesState(v)
 		for _, item := range o.data(v) {
-			if !item.Kept && (item.Lost() || losesState) {
+			if !item.Kept && item.Kind != copies.SiteStore && (item.Lost() || losesState) {
 				out[o.Name][item.Kind]++
 			}
 		}

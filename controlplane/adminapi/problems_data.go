@@ -7,6 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/compute/replication"
 	"github.com/micacloud/mica/controlplane/monitor/problem"
+	"github.com/micacloud/mica/controlplane/site"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -70,10 +71,14 @@ var (
 // unprotectedData reports what `mica status` counts as lost with some machine. It reads all volumes once for each machine.
 func (a *API) unprotectedData(v store.View, _ problem.Scope) (out []problem.Problem) {
 	backupsAreOn := ptr.Val(backup.Plan(v)).Enabled
+	isAtOtherSite := site.Protects(v)
 	for _, o := range a.machinesWithData(v) {
 		losesState := o.losesState(v)
 		for _, item := range o.data(v) {
 			if item.Kept || (!item.Lost() && !losesState) {
+				continue
+			}
+			if i := store.Instances.Get(v, cmp.Or(item.Instance, item.ID)); i != nil && isAtOtherSite(i) {
 				continue
 			}
 			p, ok := unprotected(v, item)

@@ -23,7 +23,7 @@ func (s *Service) ask(ctx context.Context, host string, call *agentpb.Repository
 	var out sitecopy.Reply
 	h := store.Hosts.Get(s.DB.Stale(), host)
 	if h == nil {
-		return out, nil, fmt.Errorf("the host %s was removed", host)
+		return out, nil, fmt.Errorf("the host %s was removed; `mica site set SITE --host HOST` chooses another", host)
 	}
 	request, err := json.Marshal(in)
 	if err != nil {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/backup"
 	"github.com/micacloud/mica/controlplane/site/link"
+	"github.com/micacloud/mica/controlplane/site/recovery"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
@@ -129,9 +130,7 @@ func (s *Service) statusOf(v store.View, site *model.Site) Status {
 func sendingOf(v store.View, site *model.Site, news link.News) *Sending {
 	out := &Sending{URL: site.URL, Rate: site.Rate, AwaitsDisk: awaitsDisk(site), Storage: site.Kept, Drill: news.Drill}
 	out.Trouble = cmp.Or(site.Trouble, site.Sent.Trouble)
-
-	// What this cloud has sent counts only while the site says that it has a whole copy.
-	if site.Sent.Root == "" || site.Kept.Newest == "" || site.Kept.Incomplete {
+	if !hasWholeCopy(site) {
 		return out
 	}
 	out.Made, out.Copied, out.Instances, out.Omitted = site.Sent.Made, site.Sent.Copied, site.Sent.Instances, site.Sent.Omitted
@@ -215,6 +214,24 @@ func (s *Service) Fire(v store.View) (out Fire) {
 		}
 	}
 	return out
+}
+
+// Protects returns a function that reports whether another site has a copy from which it can recover an instance.
+func Protects(v store.View) func(*model.Instance) bool {
+	var copies []model.SiteSent
+	for site := range store.Sites.List(v) {
+		if hasWholeCopy(site) {
+			copies = append(copies, site.Sent)
+		}
+	}
+	return func(i *model.Instance) bool {
+		return slices.ContainsFunc(copies, func(c model.SiteSent) bool { return i.Created.Before(c.Made) && !recovery.MayOmit(c.Omitted, i) })
+	}
+}
+
+// hasWholeCopy reports whether a site has a copy of this cloud. What was sent counts only while the site says that it has it.
+func hasWholeCopy(site *model.Site) bool {
+	return site.Sent.Root != "" && site.Kept.Newest != "" && !site.Kept.Incomplete
 }
 
 // RecoveryKey returns the key with which another site can recover this cloud's instances.

@@ -23,6 +23,8 @@ const (
 	Image      Kind = "image"
 	Bucket     Kind = "bucket"
 	FileSystem Kind = "file system"
+	// SiteStore is the backups that this cloud keeps for another site. Its ID is the site's name.
+	SiteStore Kind = "site store"
 	// BucketCopy is the copy that a bucket's failover has kept. Its ID is the bucket's name.
 	BucketCopy Kind = "kept copy of the bucket"
 )
@@ -98,11 +100,13 @@ func Without(r store.Reader, m Machine) (items []Item) {
 		survives := Repositories(r, h.ID)
 		if h.Storage == "" {
 			elsewhere := slices.DeleteFunc(unread(r, survives), func(v *model.Volume) bool {
-				return v.Holder() == h.ID || !slices.Contains(h.Repositories(), store.Snapshots.Get(r, v.SnapshotID).Repository)
+				s := store.Snapshots.Get(r, v.SnapshotID)
+				return v.Holder() == h.ID || (!slices.Contains(h.Repositories(), s.Repository) && s.AtSite.Host != h.ID)
 			})
 			items = volumeItems(r, append(volumesOn(r, h.ID), elsewhere...), survives)
 		}
 		items = append(items, snapshotItems(r, repositoryOf(h), survives)...)
+		items = append(items, siteItems(r, h.ID)...)
 	}
 	if m.Host == "" && m.HasBackups(r) {
 		backups := store.BackupPlans.Get(r, model.BackupPlanID).Repository

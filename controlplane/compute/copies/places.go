@@ -18,6 +18,12 @@ func Repositories(r store.Reader, without string) map[string]bool {
 		}
 	}
 
+	for s := range store.SnapshotsBySite.Prefix(r, "") {
+		if s.AtSite.Host != without && store.Hosts.Get(r, s.AtSite.Host) != nil {
+			out[s.Repository] = true
+		}
+	}
+
 	if p := store.BackupPlans.Get(r, model.BackupPlanID); p != nil && p.Repository != "" {
 		out[p.Repository] = true
 		if (p.Machine != "" && p.Machine == without) || store.RemovedHosts.Get(r, p.Machine) != nil {

@@ -160,6 +160,8 @@ func removeHost(tx *store.Tx, id string, lost bool) error {
 		return held("it has %d volumes, such as %s (%s) of account %s; %s", len(volumes), volumes[0].ID, volumes[0].State, volumes[0].Account, advice)
 	case (copies.Machine{Host: id}).HasBackups(tx) && !lost:
 		return held("the backups and all snapshots are on its disk; move them with `mica backup on PLACE` first")
+	case len(only) > 0 && only[0].Kind == copies.SiteStore && !lost:
+		return held("it keeps the copies of the site %s; move them with `mica site set %[1]s --host HOST` first", only[0].ID)
 	case len(only) > 0 && !lost:
 		return held("its repository has the only copy of snapshots, such as %s of account %s; %s", only[0].ID, only[0].Account, advice)
 	case u.Allocation != "":

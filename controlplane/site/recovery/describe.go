@@ -43,7 +43,7 @@ func (s Sender) DescribeCloud() *Description {
 
 	d := s.Describe(all[:min(len(all), MaxInstances)])
 	if len(all) > MaxInstances {
-		d.Omitted = append(d.Omitted, fmt.Sprintf("%d instances beyond the limit of %d", len(all)-MaxInstances, MaxInstances))
+		d.Omitted = append(d.Omitted, fmt.Sprintf("%d %s of %d", len(all)-MaxInstances, beyondLimit, MaxInstances))
 	}
 	d.Omitted = append(d.Omitted, s.otherData()...)
 	return d
@@ -90,7 +90,7 @@ func (s Sender) Describe(instances []*model.Instance) *Description {
 	for _, i := range instances {
 		described, err := s.instance(i)
 		if err != nil {
-			d.Omitted = append(d.Omitted, fmt.Sprintf("the instance %s: %v", cmp.Or(i.Tags["Name"], i.ID), err))
+			d.Omitted = append(d.Omitted, fmt.Sprintf("the instance %s: %v", strings.TrimSpace(i.ID+" "+i.Tags["Name"]), err))
 			continue
 		}
 		d.Instances = append(d.Instances, *described)
@@ -106,6 +106,15 @@ func (s Sender) Describe(instances []*model.Instance) *Description {
 	}
 	return d
 }
+
+// MayOmit reports whether a description with some omissions may lack an instance. A long list has lost its end.
+func MayOmit(omitted []string, i *model.Instance) bool {
+	return len(omitted) >= maxNotes || slices.ContainsFunc(omitted, func(what string) bool {
+		return strings.Contains(what, i.ID) || strings.Contains(what, beyondLimit)
+	})
+}
+
+const beyondLimit = "instances beyond the limit"
 
 func startOrder(i *model.Instance) int {
 	order, _ := i.StartOrder()

@@ -72,6 +72,7 @@ func TestSecondSite(t *testing.T) {
 	}
 	home.run(t, "site", "copy", "office")
 	says(t, home.run(t, "status"), "burns now, office can recover 2 instances", "Last drill: passed")
+	says(t, office.run(t, "status", "h2"), "site store home: lost")
 
 	reserved := member(office.ask(t, "AllocateAddress", "TagSpecification.1.ResourceType", "elastic-ip",
 		"TagSpecification.1.Tag.1.Key", model.TagRecoveryFor, "TagSpecification.1.Tag.1.Value", "web"), "publicIp")

@@ -57,8 +57,9 @@ func (k keptCopies) Get(ctx context.Context, ref sitecopy.Ref) ([]byte, error) {
 
 // siteLink carries a cloud's requests to its office. Nothing leads the other way, as behind NAT.
 type siteLink struct {
-	home *cloud
-	cuts atomic.Int32
+	home  *cloud
+	cuts  atomic.Int32
+	blobs atomic.Int32 // that were uploaded
 }
 
 func (l *siteLink) cut() (end func()) {
@@ -79,6 +80,9 @@ func (l *siteLink) travel(ctx context.Context) error {
 func (l *siteLink) RoundTrip(r *http.Request) (*http.Response, error) {
 	if err := l.travel(r.Context()); err != nil {
 		return nil, err
+	}
+	if r.Method == http.MethodPut {
+		l.blobs.Add(1)
 	}
 	office := l.home.office.server
 	office.mu.Lock()

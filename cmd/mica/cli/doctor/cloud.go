@@ -191,7 +191,7 @@ func countKinds(items []copies.Item) string {
 		counts[i.Kind]++
 	}
 	var parts []string
-	for _, kind := range []copies.Kind{copies.Instance, copies.Volume, copies.FileSystem, copies.Snapshot, copies.Image, copies.Bucket} {
+	for _, kind := range []copies.Kind{copies.Instance, copies.Volume, copies.FileSystem, copies.Snapshot, copies.Image, copies.Bucket, copies.SiteStore} {
 		if counts[kind] > 0 {
 			parts = append(parts, cli.Counted(counts[kind], string(kind)))
 		}

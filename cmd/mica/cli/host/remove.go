@@ -30,6 +30,8 @@ func describeOutcome(i copies.Item) string {
 	case i.Lost() && i.Kept && i.Kind == copies.Volume:
 		return "lost, with the last writes before its failover; the volume that replaced it is not affected, " +
 			"and this volume has the state error until its owner deletes it"
+	case i.Kind == copies.SiteStore:
+		return cli.WithReason("lost; that site sends its newest backup again after `mica site set "+i.ID+" --host HOST`", i.Note)
 	case i.Lost():
 		return "lost, because it has no other copy"
 	case i.Kind != copies.Instance:
