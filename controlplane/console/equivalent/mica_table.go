@@ -178,10 +178,23 @@ var operatorRoutes = map[string]recipe{
 	}),
 
 	"PUT backups": one(func(in input) *command {
-		return mica("backup on", cmp.Or(in.text("place"), "<place>")).flag("every", in.text("hours")).from(in, "at", "keep", "replace", "take-over")
+		return mica("backup on", cmp.Or(in.text("place"), "<place>")).flag("every", in.text("hours")).from(in, "at", "keep", "replace", "take-over").
+			withBucketLogin(in)
 	}),
-	"PUT backups/copy":    one(func(in input) *command { return mica("backup copy", in.text("place")).from(in, "replace") }),
+	"PUT backups/copy": one(func(in input) *command {
+		return mica("backup copy", in.text("place")).from(in, "replace").withBucketLogin(in)
+	}),
 	"DELETE backups/copy": one(func(input) *command { return mica("backup copy").set("off", true) }),
+
+	"GET sites":               plain("site list"),
+	"POST sites/*/invitation": siteSettings("invite"),
+	"PUT sites/*":             siteSettings("add"),
+	"PATCH sites/*":           siteSettings("set"),
+	"DELETE sites/*":          one(func(in input) *command { return mica("site delete", in.ids[0]).set("discard", in.is("discard")) }),
+	"POST sites/*/copy":       plain("site copy"),
+	"POST sites/*/verify":     plain("site verify"),
+	"POST sites/*/recover":    one(recoverSite),
+	"POST sites/*/move":       one(moveToSite),
 
 	"GET pools":              plain("storage list"),
 	"POST hosts/*/pools/*":   one(addPool),

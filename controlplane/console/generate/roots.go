@@ -26,7 +26,9 @@ import (
 	"github.com/micacloud/mica/controlplane/services/iam"
 	"github.com/micacloud/mica/controlplane/services/jobs"
 	"github.com/micacloud/mica/controlplane/services/kit/selector"
+	"github.com/micacloud/mica/controlplane/site"
 	"github.com/micacloud/mica/controlplane/state/consensus"
+	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/tenancy/accounts"
 	"github.com/micacloud/mica/hostagent/agent"
 	"github.com/micacloud/mica/hostagent/host/doctor"
@@ -98,6 +100,17 @@ type roots struct {
 	ImportRun      importrun.Run
 	SourceMachine  importrun.Machine
 	SourceDisk     machine.Disk
+
+	// The operator's API: other sites.
+	Site             site.Status
+	SiteLoss         site.Fire
+	SiteStorage      model.SiteStorage
+	SiteDrill        model.SiteDrill
+	SiteCopy         site.Copy
+	SiteInvitation   site.Invitation
+	SiteVerification site.Verification
+	SitePlan         site.Plan
+	SiteJob          site.Job
 
 	// Accounts and classes.
 	NewAccount        adminapi.NewAccount

@@ -1,14 +1,19 @@
 package labtest
 
 import (
+	"cmp"
 	"context"
 	"net"
 	"net/netip"
+	"os"
+	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	sites "github.com/micacloud/mica/controlplane/site"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/deploy/lab"
 	"github.com/micacloud/mica/internal/test/require"
@@ -24,14 +29,35 @@ func says(t *testing.T, out string, patterns ...string) {
 	}
 }
 
-// connect runs the guide's commands up to the first copy, and returns the argument for --key.
-func connect(t *testing.T, home, office *cluster, inviteFlags ...string) (key string) {
-	t.Helper()
-	token := office.save(t, append([]string{"site", "invite", "home", "--storage", "10G"}, inviteFlags...)...)
-	home.run(t, "backup", "on", home.backupPlace())
-	home.run(t, "site", "add", "office", "--token", token)
-	home.run(t, "site", "copy", "office")
-	return home.save(t, "site", "key")
+// followGuide runs the first commands of the manual's guide. It returns the output of the last, and the argument for --key.
+func followGuide(t *testing.T, home, office *cluster) (last, key string) {
+	text, err := os.ReadFile("../../../docs/how-to/second-site.md")
+	require.NoError(t, err)
+	block := regexp.MustCompile("(?s)```sh[^\n]*\n(.*?)```").FindSubmatch(text)[1]
+	lines := slices.Collect(strings.Lines(string(block)))
+	if len(lines) > 6 {
+		t.Errorf("the guide needs %d commands", len(lines))
+	}
+
+	files := map[string]string{"/mnt/backup/mica": home.backupPlace()}
+	for _, line := range lines {
+		command, where, _ := strings.Cut(line, "# ")
+		command, file, saves := strings.Cut(command, "> ")
+		args, c := strings.Fields(command)[1:], home
+		if strings.HasPrefix(where, "office") {
+			c = office
+		}
+		for n, arg := range args {
+			args[n] = cmp.Or(files[arg], arg)
+		}
+
+		if saves {
+			files["@"+strings.TrimSpace(file)] = c.save(t, args...)
+		} else {
+			last = c.run(t, args...)
+		}
+	}
+	return last, files["@home.key"]
 }
 
 func withDNS(s *lab.Spec) { s.Flags = append(s.Flags, "--listen-dns", ":5353") }
@@ -63,16 +89,19 @@ func TestSecondSite(t *testing.T) {
 	books := home.tradeAll(t, 8, "db", "web")
 	says(t, home.run(t, "status"), "If this whole site burns now, everything is lost")
 
-	// The guests run on h1, so they load their disks from another host.
-	key := connect(t, home, office, "--host", "h2")
-	office.run(t, "host", "cordon", "h2")
-	says(t, office.run(t, "site", "recover", "home", "web", "--key", key, "--drill"), `web\s+passed`, "The drill has passed")
+	drill, key := followGuide(t, home, office)
+	says(t, drill, `db\s+passed`, `web\s+passed`, "The drill has passed")
 	if left := office.ask(t, "DescribeInstances"); member(left, "instanceId") != "" {
 		t.Errorf("the drill has left an instance: %s", left)
 	}
 	home.run(t, "site", "copy", "office")
 	says(t, home.run(t, "status"), "burns now, office can recover 2 instances", "Last drill: passed")
-	says(t, office.run(t, "status", "h2"), "site store home: lost")
+	backupKey := home.save(t, "backup", "key")
+
+	// The recovered guests must load their disks from another host.
+	holder := runJSON[sites.Status](t, office, "site", "show", "home").Keeps.Host
+	says(t, office.run(t, "status", holder), "site store home: lost")
+	office.run(t, "host", "cordon", holder)
 
 	reserved := member(office.ask(t, "AllocateAddress", "TagSpecification.1.ResourceType", "elastic-ip",
 		"TagSpecification.1.Tag.1.Key", model.TagRecoveryFor, "TagSpecification.1.Tag.1.Value", "web"), "publicIp")
@@ -97,7 +126,14 @@ func TestSecondSite(t *testing.T) {
 	// The rebuilt site knows nothing. The guests write after the first round of the move has begun.
 	rebuilt := site(t, 1)
 	require.NoError(t, rebuilt.LinkTo(office.Lab))
-	rebuilt.run(t, "site", "add", "office", "--token", office.save(t, "site", "invite", "home"))
+	token := office.save(t, "site", "invite", "home")
+	exported, downloaded := filepath.Join(rebuilt.tmp, "exported"), filepath.Join(rebuilt.tmp, "downloaded")
+	office.run(t, "site", "export", "home", exported)
+	rebuilt.run(t, "site", "download", downloaded, "--token", token)
+	for _, place := range []string{exported, downloaded} {
+		says(t, rebuilt.run(t, "backup", "restore", place, "--key", backupKey, "--dry-run"), "dry run")
+	}
+	rebuilt.run(t, "site", "add", "office", "--token", token)
 	office.run(t, "site", "move", "home", "--yes", "--wait=false")
 	testkit.Wait(t, deadline, "the offer", func() bool {
 		out, _ := rebuilt.Mica(t.Context(), "s1", "site", "recover", "office", "--dry-run")

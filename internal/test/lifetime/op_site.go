@@ -64,12 +64,12 @@ func (o *Owner) copyToSite([]string) func() {
 	return func() {
 		o.worked(o.patiently(func(ctx context.Context) error { return o.w.Admin(ctx, "POST "+officePath+"/copy", nil, nil) }))
 		o.settle()
-		o.awaitCopy()
+		o.awaitSiteCopy()
 	}
 }
 
-// awaitCopy waits until the office has the last backup, and notes what it must contain.
-func (o *Owner) awaitCopy() {
+// awaitSiteCopy waits until the office has the last backup, and notes what it must contain.
+func (o *Owner) awaitSiteCopy() {
 	var status site.Status
 	o.await(func() string {
 		o.must(o.w.Admin(o.ctx, "GET "+officePath, nil, &status))
@@ -277,7 +277,7 @@ func (o *Owner) restoreFromSite([]string) func() {
 	o.needsOffice()
 	return func() {
 		o.backUp(nil)()
-		o.awaitCopy()
+		o.awaitSiteCopy()
 		status := o.backupStatus()
 		root, err := sitecopy.ParseDigest(o.atOffice.root)
 		o.must(err)

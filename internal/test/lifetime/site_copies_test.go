@@ -51,7 +51,7 @@ func TestTheFirstCopyTravelsOnADisk(t *testing.T) {
 		}
 		o.must(c.office.Admin(o.ctx, "POST "+homePath+"/import", disk, nil))
 		uploaded := c.link.blobs.Load()
-		o.awaitCopy()
+		o.awaitSiteCopy()
 		if more := c.link.blobs.Load() - uploaded; more > 2 { // the root and the description
 			o.fail(Usable, "%d blobs were sent after the import", more)
 		}
@@ -87,6 +87,6 @@ func TestTheOfficeLosesTheHostOfTheCopies(t *testing.T) {
 		})
 		o.stepBegan = time.Time{}
 		time.Sleep(5 * time.Second)
-		o.awaitCopy()
+		o.awaitSiteCopy()
 	}, "recover-at-site")
 }

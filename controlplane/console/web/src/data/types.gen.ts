@@ -1811,6 +1811,172 @@ export interface SourceDisk {
   readonly "Problem"?: string;
 }
 
+export interface Site {
+  readonly "name": string;
+  readonly "contact"?: string;
+  readonly "sends"?: {
+    readonly "url": string;
+    readonly "rate"?: number;
+    readonly "made"?: string;
+    readonly "copied"?: string;
+    readonly "instances": number;
+    readonly "newer"?: number;
+    readonly "omitted"?: ReadonlyArray<string>;
+    readonly "trouble"?: string;
+    readonly "awaits_disk"?: boolean;
+    readonly "storage": SiteStorage;
+    readonly "drill"?: SiteDrill;
+  };
+  readonly "keeps"?: {
+    readonly "host": string;
+    readonly "dir": string;
+    readonly "invitation_ends"?: string;
+    readonly "storage": SiteStorage;
+    readonly "drill"?: SiteDrill;
+  };
+  readonly "progress"?: {
+    readonly "active"?: boolean;
+    readonly "sent"?: number;
+    readonly "left"?: number;
+  };
+  readonly "offered"?: boolean;
+  readonly "away"?: ReadonlyArray<{
+    readonly "name"?: string;
+    readonly "here": string;
+    readonly "there": string;
+    readonly "running_here"?: boolean;
+    readonly "running_there"?: boolean;
+  }>;
+  readonly "recovered"?: ReadonlyArray<{
+    readonly "name"?: string;
+    readonly "here": string;
+    readonly "there": string;
+    readonly "running_here"?: boolean;
+    readonly "running_there"?: boolean;
+  }>;
+  readonly "jobs"?: ReadonlyArray<SiteJob>;
+  readonly "problems"?: ReadonlyArray<string>;
+}
+
+export interface SiteLoss {
+  readonly "site"?: string;
+  readonly "sending"?: {
+    readonly "url": string;
+    readonly "rate"?: number;
+    readonly "made"?: string;
+    readonly "copied"?: string;
+    readonly "instances": number;
+    readonly "newer"?: number;
+    readonly "omitted"?: ReadonlyArray<string>;
+    readonly "trouble"?: string;
+    readonly "awaits_disk"?: boolean;
+    readonly "storage": SiteStorage;
+    readonly "drill"?: SiteDrill;
+  };
+  readonly "pending"?: ReadonlyArray<string>;
+  readonly "places"?: ReadonlyArray<string>;
+}
+
+export interface SiteStorage {
+  readonly "quota": number;
+  readonly "keep": number;
+  readonly "used": number;
+  readonly "copies": number;
+  readonly "newest"?: string;
+  readonly "made"?: string;
+  readonly "received"?: string;
+  readonly "interval"?: number;
+  readonly "verified"?: string;
+  readonly "incomplete"?: boolean;
+  readonly "verifying"?: string;
+  readonly "trouble"?: string;
+}
+
+export interface SiteDrill {
+  readonly "at"?: string;
+  readonly "took"?: number;
+  readonly "made"?: string;
+  readonly "passed": number;
+  readonly "failed": number;
+  readonly "partial"?: boolean;
+}
+
+export interface SiteCopy {
+  readonly "expires"?: string;
+  readonly "root": string;
+  readonly "kind": string;
+  readonly "made": string;
+  readonly "received": string;
+  readonly "bytes": number;
+}
+
+export interface SiteInvitation {
+  readonly "token": string;
+  readonly "url": string;
+  readonly "ends": string;
+  readonly "site": Site;
+}
+
+export interface SiteVerification {
+  readonly "sampled": number;
+  readonly "repaired"?: boolean;
+  readonly "site": Site;
+}
+
+export interface SitePlan {
+  readonly "site": string;
+  readonly "copy"?: string;
+  readonly "made"?: string;
+  readonly "move"?: boolean;
+  readonly "instances": ReadonlyArray<{
+    readonly "id": string;
+    readonly "name": string;
+    readonly "from": string;
+    readonly "type": string;
+    readonly "address"?: string;
+    readonly "disk_gib": number;
+    readonly "saved"?: string;
+    readonly "omitted"?: ReadonlyArray<string>;
+    readonly "action": string;
+    readonly "instance"?: string;
+    readonly "account"?: string;
+    readonly "runs"?: boolean;
+    readonly "error"?: string;
+    readonly "notes"?: ReadonlyArray<string>;
+    readonly "kept"?: ReadonlyArray<string>;
+  }> | null;
+  readonly "omitted"?: ReadonlyArray<string>;
+  readonly "warnings"?: ReadonlyArray<string>;
+  readonly "job"?: SiteJob;
+}
+
+export interface SiteJob {
+  readonly "id": string;
+  readonly "kind": string;
+  readonly "site": string;
+  readonly "state": string;
+  readonly "progress"?: string;
+  readonly "error"?: string;
+  readonly "created": string;
+  readonly "ended"?: string;
+  readonly "made"?: string;
+  readonly "results"?: ReadonlyArray<{
+    readonly "id": string;
+    readonly "name": string;
+    readonly "stage"?: string;
+    readonly "arrived"?: boolean;
+    readonly "took"?: number;
+    readonly "console"?: string;
+    readonly "action": string;
+    readonly "instance"?: string;
+    readonly "account"?: string;
+    readonly "runs"?: boolean;
+    readonly "error"?: string;
+    readonly "notes"?: ReadonlyArray<string>;
+    readonly "kept"?: ReadonlyArray<string>;
+  }>;
+}
+
 export interface NewAccount {
   readonly "name": string;
   readonly "id"?: string;
@@ -2186,6 +2352,9 @@ export interface BackupStatus {
   readonly "machine"?: string;
   readonly "replace"?: boolean;
   readonly "take_over"?: boolean;
+  readonly "access_key"?: string;
+  readonly "secret_key"?: string;
+  readonly "ca"?: string;
 }
 
 export interface Backup {

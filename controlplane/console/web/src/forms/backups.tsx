@@ -4,7 +4,7 @@ import { json, messageOf } from "../data/api.ts";
 import { save } from "../data/key.ts";
 import type { BackupStatus } from "../data/types.gen.ts";
 import { mergedAtSubmit } from "../parts/form-merge.ts";
-import type { Form, FormField } from "../parts/form.ts";
+import type { Form, FormField, Values } from "../parts/form.ts";
 import { Copy } from "../parts/parts.tsx";
 import { backupWords as w } from "../words/backups.ts";
 import { withLabels } from "../words/machines.ts";
@@ -27,6 +27,20 @@ function timeOfDay(text: string): string {
 
 const replaceField: FormField = { kind: "check", name: "replace", label: w.replace, help: w.replaceHelp };
 
+const isBucket = (v: Values): boolean => v.text("place").startsWith("s3://");
+
+const loginFields: readonly FormField[] = [
+  { kind: "text", name: "accessKey", label: w.accessKey, help: w.accessKeyHelp, optional: true, when: isBucket },
+  { kind: "password", name: "secretKey", label: w.secretKey, when: (v) => v.text("accessKey") !== "" },
+  { kind: "lines", name: "ca", label: w.ca, help: w.caHelp, optional: true, when: isBucket },
+];
+
+/** An empty field keeps what is stored. */
+const loginOf = (v: Values): object => ({
+  ...(v.text("accessKey") !== "" && { access_key: v.text("accessKey"), secret_key: v.text("secretKey") }),
+  ...(v.text("ca") !== "" && { ca: v.text("ca") }),
+});
+
 const withAdvice = (e: unknown): Promise<never> =>
   Promise.reject(new Error(withLabels(messageOf(e), { "--replace": w.replace, "--take-over": w.takeOver })));
 
@@ -40,6 +54,7 @@ const scheduleFormOf = (now: BackupStatus, machineAccess: boolean): Form => ({
       label: machineAccess ? w.anyPlace : w.place,
       help: machineAccess ? w.anyPlaceHelp : w.placeHelp,
     },
+    ...(machineAccess ? loginFields : []),
     {
       kind: "select", name: "hours", label: w.hours, initial: String(now.hours || 24),
       choices: [24, 12, 8, 6, 4, 3, 2, 1].map((hours) => ({ value: String(hours), label: w.every(hours) })),
@@ -53,7 +68,7 @@ const scheduleFormOf = (now: BackupStatus, machineAccess: boolean): Form => ({
     const place = v.text("place"), settings = { hours: v.number("hours"), at: timeOfDay(v.text("at")), keep: v.number("keep") };
     work.progress(w.checking);
     if (machineAccess) {
-      const request = { ...settings, place, replace: v.checked("replace"), take_over: v.checked("takeOver") };
+      const request = { ...settings, ...loginOf(v), place, replace: v.checked("replace"), take_over: v.checked("takeOver") };
       const { new_key: key } = await json<{ new_key?: string }>("operator/backups", "PUT", request).catch(withAdvice);
       if (key !== undefined) work.show(<Key text={key} />);
       return;
@@ -73,11 +88,12 @@ export const copyForm = (now: BackupStatus): Form => ({
   text: w.keepsCopy,
   fields: [
     { kind: "text", name: "place", label: w.anyPlace, help: w.anyPlaceHelp, placeholder: "/mnt/offsite/mica", initial: now.copy?.place ?? "" },
+    ...loginFields,
     { ...replaceField, when: (v) => now.copy !== undefined && !v.changed("place") },
   ],
   run: (v, work) => {
     work.progress(w.copying);
-    return json("operator/backups/copy", "PUT", { place: v.text("place"), replace: v.checked("replace") }).catch(withAdvice);
+    return json("operator/backups/copy", "PUT", { ...loginOf(v), place: v.text("place"), replace: v.checked("replace") }).catch(withAdvice);
   },
 });
 

@@ -30,9 +30,12 @@ export const MaintenanceHead = ({ tab, children }: { tab: (typeof tabs)[number][
 
 export const isActive = (j: OperatorJob): boolean => j.state !== "succeeded" && j.state !== "failed";
 
+/** The jobs between sites run beside the others, and have their own page. */
+const isAboutMachines = (j: OperatorJob): boolean => !["recovery", "drill", "move"].includes(j.kind);
+
 /** Polls the jobs, newest first. A failure keeps the last answer, because these jobs restart the servers. */
 export const useOperatorJobs = (): Loaded<OperatorJob[]> =>
-  useLoaded(() => json<OperatorJob[]>("operator/jobs"), [useCloud().refreshed], {
+  useLoaded(async () => (await json<OperatorJob[]>("operator/jobs")).filter(isAboutMachines), [useCloud().refreshed], {
     keep: true,
     pause: (all) => (all === undefined || all.some(isActive) ? 1000 : 5000),
   });

@@ -13,6 +13,7 @@ import { organization } from "./organization.ts";
 import { page, type Page } from "./page.ts";
 import { problems } from "./problems.ts";
 import { secrets } from "./secrets.ts";
+import { sites } from "./sites.ts";
 import { stacks } from "./stacks.ts";
 
 export const pages: readonly Page[] = [
@@ -199,6 +200,7 @@ export const pages: readonly Page[] = [
     title: "Backup", addresses: ["/backups/{id}"], audience: "operator", parent: "/backups",
     view: async () => (await import("../pages/backup-contents.tsx")).BackupContents,
   }),
+  ...sites,
   replication,
   page({
     title: "Instance snapshots", addresses: ["/storage/instance-snapshots"], aliases: ["/storage?instance-snapshots"],
