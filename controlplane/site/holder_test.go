@@ -250,7 +250,8 @@ func TestNewsAreNotBelieved(t *testing.T) {
 		if site.CA != nil || site.Held.Quota != 4<<20 || len(site.News) > 300 || strings.Contains(string(site.News), `\u001b`) {
 			t.Errorf("the row is %+v with the news %.300s", site, site.News)
 		}
-		if h.after(2*day+2*time.Hour, "home"); !strings.Contains(h.problems("home"), "have stopped") {
+		h.after(2*day+2*time.Hour, "home")
+		if !strings.Contains(h.problems("home"), "have stopped") {
 			t.Error("a long interval has silenced the warning")
 		}
 	})

@@ -138,7 +138,8 @@ func believable(r store.Reader, news link.News) link.News {
 	isOurs := func(id string) bool { return store.Instances.Get(r, id) != nil }
 	out := link.News{Drill: news.Drill, Guests: map[string]link.Guest{}}
 	for _, id := range slices.Sorted(maps.Keys(news.Guests)) {
-		if guest := news.Guests[id]; isOurs(id) {
+		guest := news.Guests[id]
+		if isOurs(id) {
 			out.Guests[id] = link.Guest{ID: shortText(guest.ID), Running: guest.Running}
 		}
 	}

@@ -273,7 +273,11 @@ func (s *Service) newTransport(ca []byte, rate int64) http.RoundTripper {
 	return link.NewTransport(ca, rate)
 }
 
-func closeIdle(t http.RoundTripper) { (&http.Client{Transport: t}).CloseIdleConnections() }
+func closeIdle(t http.RoundTripper) {
+	if pool, ok := t.(interface{ CloseIdleConnections() }); ok {
+		pool.CloseIdleConnections()
+	}
+}
 
 // cachedClient is a site's client with the settings that it was created for.
 type cachedClient struct {

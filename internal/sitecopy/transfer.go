@@ -97,9 +97,12 @@ func Transfer(ctx context.Context, from Source, to Target, root Digest, progress
 			return err
 		}
 
-		if first := missing.Refs[0]; first.Digest != previous {
+		first := missing.Refs[0]
+		repeats++
+		if first.Digest != previous {
 			previous, repeats = first.Digest, 0
-		} else if repeats++; repeats == maxRepeats {
+		}
+		if repeats == maxRepeats {
 			return fmt.Errorf("the receiver accepts %s, but does not keep it", first.describe())
 		}
 

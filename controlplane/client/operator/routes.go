@@ -271,7 +271,7 @@ var Routes = slices.Concat(reads(
 	{Pattern: "POST sites/*/copy", Audit: "CopyBackupToSite"},
 	{Pattern: "POST sites/*/verify", Audit: "VerifySite"},
 	{Pattern: "POST sites/*/recover", Audit: "RecoverSite", Previews: true},
-	{Pattern: "POST sites/*/move", Audit: "MoveToSite", Previews: true, Machines: sendsInstances},
+	{Pattern: "POST sites/*/move", Audit: "MoveToSite", Machines: sendsInstances},
 	{Pattern: "POST sites/*/seed", Audit: "SeedSite", Machines: usesFiles},
 	{Pattern: "POST sites/*/import", Audit: "ImportSiteCopy", Machines: usesFiles},
 	{Pattern: "GET sites/*/blobs/*", SocketOnly: usesFiles},

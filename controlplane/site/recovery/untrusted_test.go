@@ -81,7 +81,8 @@ func TestARefusedInstanceLeavesNothing(t *testing.T) {
 
 		rows(&before)
 		wantAction(t, recoverAll(t, office, d)["router"], Refused, reason)
-		if rows(&after); before.String() != after.String() {
+		rows(&after)
+		if before.String() != after.String() {
 			t.Errorf("%s: the numbers of rows were %s and are %s", reason, &before, &after)
 		}
 	}

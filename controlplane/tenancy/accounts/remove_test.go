@@ -35,6 +35,7 @@ var notOfAccounts = map[string]string{
 	"the operator's, and they end when their data is gone":   "peer_copies",
 	"the operator's, see TestDeletionRevokesHardware":        "lans devices",
 	"the leader deletes them when their store is reachable":  "kept_buckets",
+	"the operator's; a pair ends with its resource":          "sites site_pairs",
 	"only hosts remove these, see TestDeletionWaitsForHost":  "strays",
 }
 

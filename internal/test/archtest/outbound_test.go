@@ -22,6 +22,7 @@ var ownConnections = map[string]string{
 	"controlplane/cluster/next_address.go":             "other servers",
 	"controlplane/cluster/relay.go":                    "the leader",
 	"controlplane/cluster/replace.go":                  "other servers",
+	"controlplane/site/link/transport.go":              "the site that the operator has added",
 	"controlplane/console/console.go":                  "the admin socket",
 	"controlplane/console/sessions.go":                 "the admin socket",
 	"controlplane/monitor/eventbus/mail.go":            "the operator's --smtp",

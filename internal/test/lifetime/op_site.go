@@ -229,7 +229,8 @@ func (o *Owner) moveTo(other *Owner, otherPath, ownPath string, i *instance) str
 		other.settle()
 	}
 	id, err := o.tryMove(other, otherPath, ownPath, i)
-	if settle(); id == "" && !o.worked(err) {
+	settle()
+	if id == "" && !o.worked(err) {
 		if o.look().instances[i.id].State != running {
 			o.change(i, running, "StartInstances")
 		}
@@ -265,7 +266,8 @@ func (o *Owner) tryMove(other *Owner, otherPath, ownPath string, i *instance) (i
 	if j.State != model.JobSucceeded {
 		err = errors.New("the move has failed: " + j.Error)
 	}
-	if theirs := other.awaitSiteJob(ownPath, func() {}); j.Results[0].Arrived {
+	theirs := other.awaitSiteJob(ownPath, func() {})
+	if j.Results[0].Arrived {
 		id = theirs.Results[0].Instance
 	}
 	return id, err
