@@ -166,7 +166,10 @@ func TestOperatorChangesAreAudited(t *testing.T) {
 			t.Errorf("the page got the error code %q", code)
 		}
 	}
-	for _, command := range [][2]string{{"hosts/h/drain?stop=true", `{"dry_run":true}`}, {"backups/restore", `{"dry_run":true}`}, {"console-password", `{"Password":"p"}`}} {
+	for _, command := range [][2]string{
+		{"hosts/h/drain?stop=true", `{"dry_run":true}`}, {"backups/restore", `{"dry_run":true}`}, {"console-password", `{"Password":"p"}`},
+		{"sites/home/recover", `{"Key":"secret","token":"secret","drill":true}`},
+	} {
 		r := httptest.NewRequestWithContext(t.Context(), "POST", "/v1/"+command[0], strings.NewReader(command[1]))
 		c.AuditCommands(api).ServeHTTP(httptest.NewRecorder(), r)
 	}
@@ -177,7 +180,8 @@ root ScheduleBackups {"place":"(hidden)"} BadRequest The request with a bucket U
 root AddProblemTarget {"target":"https://hook.invalid"}
 root TestProblemTarget {"Target":"(hidden)"}
 root RemoveProblemTarget {"target":"ops@example.org"}
-root DrainHost {"dry_run":true,"id":"h","stop":"true"}`
+root DrainHost {"dry_run":true,"id":"h","stop":"true"}
+root RecoverSite {"drill":true,"id":"home"}`
 	if strings.Join(got, "\n") != want {
 		t.Errorf("recorded:\n%s\nwant:\n%s", strings.Join(got, "\n"), want)
 	}
