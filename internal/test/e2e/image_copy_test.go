@@ -149,7 +149,9 @@ func TestImageCopyBetweenClouds(t *testing.T) {
 
 	image := home.made("ImageId", "create-image", "--instance-id", id, "--name", "web", "--description", "Our server", "--no-reboot",
 		"--tag-specifications", "ResourceType=image,Tags=[{Key=team,Value=a}]", "ResourceType=snapshot,Tags=[{Key=team,Value=b}]")
-	testkit.Wait(t, patience, "the image", func() bool { return home.made("Images[0].State", "describe-images", "--image-ids", image) == "available" })
+	testkit.Wait(t, patience, "the image", func() bool {
+		return home.made("Images[0].State", "describe-images", "--image-ids", image) == "available"
+	})
 
 	// A refusal leaves nothing.
 	s.fault.Store(new(func(w http.ResponseWriter, index int) bool {
