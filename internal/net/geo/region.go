@@ -1,0 +1,46 @@
+package geo
+
+// AWSRegion returns the place of one of AWS's regions, or an unknown place. The position is that of the city or state
+// after which AWS names the region.
+func AWSRegion(name string) Place { return awsRegions[name] }
+
+var awsRegions = map[string]Place{
+	"af-south-1":     {"AF", "ZA", "", -33.9, 18.4},
+	"ap-east-1":      {"AS", "HK", "", 22.3, 114.2},
+	"ap-east-2":      {"AS", "TW", "", 25.0, 121.6},
+	"ap-northeast-1": {"AS", "JP", "13", 35.7, 139.7},
+	"ap-northeast-2": {"AS", "KR", "", 37.6, 127.0},
+	"ap-northeast-3": {"AS", "JP", "27", 34.7, 135.5},
+	"ap-south-1":     {"AS", "IN", "MH", 19.1, 72.9},
+	"ap-south-2":     {"AS", "IN", "TS", 17.4, 78.5},
+	"ap-southeast-1": {"AS", "SG", "", 1.4, 103.8},
+	"ap-southeast-2": {"OC", "AU", "NSW", -33.9, 151.2},
+	"ap-southeast-3": {"AS", "ID", "", -6.2, 106.8},
+	"ap-southeast-4": {"OC", "AU", "VIC", -37.8, 145.0},
+	"ap-southeast-5": {"AS", "MY", "", 3.1, 101.7},
+	"ap-southeast-6": {"OC", "NZ", "", -36.8, 174.8},
+	"ap-southeast-7": {"AS", "TH", "", 13.8, 100.5},
+	"ca-central-1":   {"NA", "CA", "QC", 45.5, -73.6},
+	"ca-west-1":      {"NA", "CA", "AB", 51.0, -114.1},
+	"cn-north-1":     {"AS", "CN", "BJ", 39.9, 116.4},
+	"cn-northwest-1": {"AS", "CN", "NX", 37.5, 105.2},
+	"eu-central-1":   {"EU", "DE", "", 50.1, 8.7},
+	"eu-central-2":   {"EU", "CH", "", 47.4, 8.5},
+	"eu-north-1":     {"EU", "SE", "", 59.3, 18.1},
+	"eu-south-1":     {"EU", "IT", "", 45.5, 9.2},
+	"eu-south-2":     {"EU", "ES", "", 41.6, -0.9},
+	"eu-west-1":      {"EU", "IE", "", 53.3, -6.3},
+	"eu-west-2":      {"EU", "GB", "", 51.5, -0.1},
+	"eu-west-3":      {"EU", "FR", "", 48.9, 2.4},
+	"il-central-1":   {"AS", "IL", "", 32.1, 34.8},
+	"me-central-1":   {"AS", "AE", "", 25.2, 55.3},
+	"me-south-1":     {"AS", "BH", "", 26.1, 50.6},
+	"mx-central-1":   {"NA", "MX", "", 20.6, -100.4},
+	"sa-east-1":      {"SA", "BR", "", -23.6, -46.6},
+	"us-east-1":      {"NA", "US", "VA", 39.0, -77.5},
+	"us-east-2":      {"NA", "US", "OH", 40.0, -83.0},
+	"us-gov-east-1":  {"NA", "US", "OH", 40.0, -83.0},
+	"us-gov-west-1":  {"NA", "US", "OR", 45.8, -119.7},
+	"us-west-1":      {"NA", "US", "CA", 37.4, -122.0},
+	"us-west-2":      {"NA", "US", "OR", 45.8, -119.7},
+}
