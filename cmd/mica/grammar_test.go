@@ -54,6 +54,7 @@ func TestGroupsHaveTheSameVerbs(t *testing.T) {
 	withoutItems := exceptions{
 		"cluster address": "a cluster has one address", "cluster authority": "a cluster has one CA", "encryption": setting,
 		"explain": reports, "lab": "a machine has one lab", "log": "a cluster has one log", "mail": reports, "peer-copies": setting,
+		"geolocation":    "a cloud has one table of locations",
 		"instance admin": "`mica ls --all-accounts` lists the instances",
 		"rebalance":      setting, "replication": setting, "sso": "a cloud has one provider", "storage ceph": "a cloud has one Ceph cluster",
 	}

@@ -27,6 +27,7 @@ import (
 	"github.com/micacloud/mica/cmd/mica/cli/course"
 	"github.com/micacloud/mica/cmd/mica/cli/experiment"
 	"github.com/micacloud/mica/cmd/mica/cli/explain"
+	"github.com/micacloud/mica/cmd/mica/cli/geolocation"
 	"github.com/micacloud/mica/cmd/mica/cli/host"
 	"github.com/micacloud/mica/cmd/mica/cli/image"
 	"github.com/micacloud/mica/cmd/mica/cli/instance"
@@ -108,7 +109,7 @@ func newRoot(here instance.Machine, addMore func(root *cobra.Command)) *cobra.Co
 	c.AddCommand(image.Command(), sso.Command(), backup.Command(), backup.PeerCopiesCommand(), bucket.Command(), experiment.Command(),
 		host.InstanceCommand(instance.Verbs(here)...), volume.Command(host.MoveVolumeCommand()),
 		course.Command(account.CourseProgressCommand()), mail.Command(), advisory.Command(), selftest.Command(), site.Command(),
-		versionCommand())
+		geolocation.Command(), versionCommand())
 	subcommand(c, "job").AddCommand(host.AccountJobsCommand())
 	addMore(c)
 

@@ -24,7 +24,7 @@ var helpGroups = []struct{ title, commands string }{
 	{instancesGroup, "launch ls show ssh exec cp password console tunnel stop start restart resize rename rm volume snapshot snapshots " +
 		"rollback clone import export job cd hardware auto-stop port tag protect unprotect"},
 	{"Images and access", "image login logout aws-config console-login sso vpc vpn account class quota"},
-	{"Operate the cloud", "status problem cloud-setting host storage replication peer-copies lan instance bucket rebalance encryption cluster token backup site mail advisory"},
+	{"Operate the cloud", "status problem cloud-setting host storage replication peer-copies lan instance bucket rebalance encryption cluster token backup site mail advisory geolocation"},
 	{"Costs", "usage budget price offering advice"},
 	{"Troubleshoot", "doctor self-test support-bundle explain events log experiment"},
 	{"Set up and run Mica", "install init up down server agent guardian lab"},

@@ -138,6 +138,7 @@ func (a *API) Register(handle func(pattern string, h http.HandlerFunc)) {
 	a.registerProblems(handle)
 	a.registerPrices(handle)
 	a.registerAdvisories(handle)
+	a.registerGeolocation(handle)
 	a.registerClasses(handle)
 	a.registerDevices(handle)
 	a.registerQuotas(handle)

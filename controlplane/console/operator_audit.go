@@ -27,7 +27,11 @@ type OperatorCall struct {
 // maxOperatorBody is the operator API's limit for a request body.
 const maxOperatorBody = 1 << 16
 
-const advisoryRoute = "PUT advisories/*"
+// The routes whose requests contain large data.
+const (
+	advisoryRoute    = "PUT advisories/*"
+	geolocationRoute = "PUT geolocation"
+)
 
 // forwardChange passes a change on to the operator's API, and records it with its outcome.
 func (c *Console) forwardChange(w http.ResponseWriter, r *http.Request, route operator.Route, teacher bool) {
@@ -123,6 +127,9 @@ func (c *Console) audit(who action.Identity, r *http.Request, body []byte, out *
 	}
 	if route.Pattern == advisoryRoute { // the data is large, and a URL may have a password
 		clear(fields)
+	}
+	if route.Pattern == geolocationRoute {
+		maps.DeleteFunc(fields, func(name string, _ any) bool { return name != "sources" })
 	}
 	if strings.HasPrefix(route.Pattern, "POST problems/targets") {
 		redactURL(fields, "target")

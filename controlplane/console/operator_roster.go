@@ -7,6 +7,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/client/operator"
 	"github.com/micacloud/mica/controlplane/tenancy/classes/roster"
+	"github.com/micacloud/mica/internal/net/geo"
 )
 
 // rosterRoute is the only operator route whose request contains a file.
@@ -22,6 +23,9 @@ func bodyLimit(route operator.Route) int64 {
 	}
 	if route.Pattern == advisoryRoute {
 		return maxAdvisoryBody
+	}
+	if route.Pattern == geolocationRoute {
+		return 2 * geo.MaxEncoded // the table is in base64
 	}
 	return maxOperatorBody
 }

@@ -116,6 +116,14 @@ var faults = map[string]func(tx *store.Tx, broken bool) error{
 			store.Hosts.Put(tx, &model.Host{ID: "host-1", Up: !broken, Repository: "r"}),
 		)
 	},
+	"geolocation-records-never-answer": func(tx *store.Tx, broken bool) error {
+		area := model.RecordLocation{Country: either(broken, "FR", "DE")}
+		return errors.Join(
+			store.HostedZones.Put(tx, &model.HostedZone{ID: "Z1", Account: problemOwner.Account, Name: "example.org."}),
+			store.RecordSets.Put(tx, &model.RecordSet{ID: "set", Zone: "Z1", Name: "example.org.", Policy: model.RoutingGeolocation, Location: area}),
+			store.GeoData.Put(tx, &model.GeoData{ID: model.GeoDataID, Areas: []string{"/DE"}}),
+		)
+	},
 	"scaling-failed": func(tx *store.Tx, broken bool) error {
 		return errors.Join(
 			store.ScalingGroups.Put(tx, &model.ScalingGroup{ID: "g", Owned: problemOwner, Name: "web"}),

@@ -31,8 +31,8 @@ const (
 	RecordSet_PRIMARY          RecordSet_Policy = 2
 	RecordSet_SECONDARY        RecordSet_Policy = 3
 	RecordSet_MULTIVALUE       RecordSet_Policy = 4
-	RecordSet_NEAREST          RecordSet_Policy = 5 // latency and geoproximity: by region, and then by bias
-	RecordSet_LOCATION         RecordSet_Policy = 6 // geolocation, for a continent or a country
+	RecordSet_NEAREST          RecordSet_Policy = 5 // latency and geoproximity: by distance, or else by area, by region and by bias
+	RecordSet_LOCATION         RecordSet_Policy = 6 // geolocation, for a continent, a country or a subdivision
 	RecordSet_DEFAULT_LOCATION RecordSet_Policy = 7 // geolocation, for all other clients
 )
 
@@ -84,7 +84,7 @@ func (x RecordSet_Policy) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use RecordSet_Policy.Descriptor instead.
 func (RecordSet_Policy) EnumDescriptor() ([]byte, []int) {
-	return file_dns_proto_rawDescGZIP(), []int{1, 0}
+	return file_dns_proto_rawDescGZIP(), []int{2, 0}
 }
 
 // HostedZone is a Route 53 zone. Its name, like all names in a RecordSet, is in lower case and ends with a dot.
@@ -93,6 +93,7 @@ type HostedZone struct {
 	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
 	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
 	Private       bool                   `protobuf:"varint,3,opt,name=private,proto3" json:"private,omitempty"`
+	ClientPlace   *Place                 `protobuf:"bytes,4,opt,name=client_place,json=clientPlace,proto3" json:"client_place,omitempty"` // where the VPC's guests are; absent if the operator has not said where its region is
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -148,6 +149,91 @@ func (x *HostedZone) GetPrivate() bool {
 	return false
 }
 
+func (x *HostedZone) GetClientPlace() *Place {
+	if x != nil {
+		return x.ClientPlace
+	}
+	return nil
+}
+
+// Place is a location, as far as it is known. The codes are Route 53's.
+type Place struct {
+	state       protoimpl.MessageState `protogen:"open.v1"`
+	Continent   string                 `protobuf:"bytes,1,opt,name=continent,proto3" json:"continent,omitempty"`
+	Country     string                 `protobuf:"bytes,2,opt,name=country,proto3" json:"country,omitempty"`
+	Subdivision string                 `protobuf:"bytes,3,opt,name=subdivision,proto3" json:"subdivision,omitempty"`
+	// In degrees. Two zeros mean that the position is unknown.
+	Latitude      float64 `protobuf:"fixed64,4,opt,name=latitude,proto3" json:"latitude,omitempty"`
+	Longitude     float64 `protobuf:"fixed64,5,opt,name=longitude,proto3" json:"longitude,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Place) Reset() {
+	*x = Place{}
+	mi := &file_dns_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Place) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Place) ProtoMessage() {}
+
+func (x *Place) ProtoReflect() protoreflect.Message {
+	mi := &file_dns_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Place.ProtoReflect.Descriptor instead.
+func (*Place) Descriptor() ([]byte, []int) {
+	return file_dns_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *Place) GetContinent() string {
+	if x != nil {
+		return x.Continent
+	}
+	return ""
+}
+
+func (x *Place) GetCountry() string {
+	if x != nil {
+		return x.Country
+	}
+	return ""
+}
+
+func (x *Place) GetSubdivision() string {
+	if x != nil {
+		return x.Subdivision
+	}
+	return ""
+}
+
+func (x *Place) GetLatitude() float64 {
+	if x != nil {
+		return x.Latitude
+	}
+	return 0
+}
+
+func (x *Place) GetLongitude() float64 {
+	if x != nil {
+		return x.Longitude
+	}
+	return 0
+}
+
 // RecordSet is the records of one name and type, or one of several sets that a policy chooses from. Its key is
 // record/<zone>/<name>/<type>/<set identifier>.
 type RecordSet struct {
@@ -166,13 +252,15 @@ type RecordSet struct {
 	Region        string                 `protobuf:"bytes,1130,opt,name=region,proto3" json:"region,omitempty"`
 	Bias          int32                  `protobuf:"varint,1131,opt,name=bias,proto3" json:"bias,omitempty"`
 	OutsideAlias  string                 `protobuf:"bytes,1132,opt,name=outside_alias,json=outsideAlias,proto3" json:"outside_alias,omitempty"` // a name whose records of this type, from the upstream resolvers, are the answer
+	Place         *Place                 `protobuf:"bytes,1133,opt,name=place,proto3" json:"place,omitempty"`                                   // the area of a LOCATION set, or where the endpoint of a NEAREST set is
+	Checked       bool                   `protobuf:"varint,1134,opt,name=checked,proto3" json:"checked,omitempty"`                              // unhealthy follows a health check, so it is current only while the cluster has a leader
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *RecordSet) Reset() {
 	*x = RecordSet{}
-	mi := &file_dns_proto_msgTypes[1]
+	mi := &file_dns_proto_msgTypes[2]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -184,7 +272,7 @@ func (x *RecordSet) String() string {
 func (*RecordSet) ProtoMessage() {}
 
 func (x *RecordSet) ProtoReflect() protoreflect.Message {
-	mi := &file_dns_proto_msgTypes[1]
+	mi := &file_dns_proto_msgTypes[2]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -197,7 +285,7 @@ func (x *RecordSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RecordSet.ProtoReflect.Descriptor instead.
 func (*RecordSet) Descriptor() ([]byte, []int) {
-	return file_dns_proto_rawDescGZIP(), []int{1}
+	return file_dns_proto_rawDescGZIP(), []int{2}
 }
 
 func (x *RecordSet) GetZone() string {
@@ -298,16 +386,37 @@ func (x *RecordSet) GetOutsideAlias() string {
 	return ""
 }
 
+func (x *RecordSet) GetPlace() *Place {
+	if x != nil {
+		return x.Place
+	}
+	return nil
+}
+
+func (x *RecordSet) GetChecked() bool {
+	if x != nil {
+		return x.Checked
+	}
+	return false
+}
+
 var File_dns_proto protoreflect.FileDescriptor
 
 const file_dns_proto_rawDesc = "" +
 	"\n" +
-	"\tdns.proto\x12\rmica.agent.v1\"J\n" +
+	"\tdns.proto\x12\rmica.agent.v1\"\x83\x01\n" +
 	"\n" +
 	"HostedZone\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x18\n" +
-	"\aprivate\x18\x03 \x01(\bR\aprivate\"\x95\x04\n" +
+	"\aprivate\x18\x03 \x01(\bR\aprivate\x127\n" +
+	"\fclient_place\x18\x04 \x01(\v2\x14.mica.agent.v1.PlaceR\vclientPlace\"\x9b\x01\n" +
+	"\x05Place\x12\x1c\n" +
+	"\tcontinent\x18\x01 \x01(\tR\tcontinent\x12\x18\n" +
+	"\acountry\x18\x02 \x01(\tR\acountry\x12 \n" +
+	"\vsubdivision\x18\x03 \x01(\tR\vsubdivision\x12\x1a\n" +
+	"\blatitude\x18\x04 \x01(\x01R\blatitude\x12\x1c\n" +
+	"\tlongitude\x18\x05 \x01(\x01R\tlongitude\"\xdd\x04\n" +
 	"\tRecordSet\x12\x12\n" +
 	"\x04zone\x18\x01 \x01(\tR\x04zone\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x12\n" +
@@ -323,7 +432,9 @@ const file_dns_proto_rawDesc = "" +
 	"\x0eevaluate_alias\x18\v \x01(\bR\revaluateAlias\x12\x17\n" +
 	"\x06region\x18\xea\b \x01(\tR\x06region\x12\x13\n" +
 	"\x04bias\x18\xeb\b \x01(\x05R\x04bias\x12$\n" +
-	"\routside_alias\x18\xec\b \x01(\tR\foutsideAlias\"\x7f\n" +
+	"\routside_alias\x18\xec\b \x01(\tR\foutsideAlias\x12+\n" +
+	"\x05place\x18\xed\b \x01(\v2\x14.mica.agent.v1.PlaceR\x05place\x12\x19\n" +
+	"\achecked\x18\xee\b \x01(\bR\achecked\"\x7f\n" +
 	"\x06Policy\x12\n" +
 	"\n" +
 	"\x06SIMPLE\x10\x00\x12\f\n" +
@@ -349,19 +460,22 @@ func file_dns_proto_rawDescGZIP() []byte {
 }
 
 var file_dns_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_dns_proto_msgTypes = make([]protoimpl.MessageInfo, 2)
+var file_dns_proto_msgTypes = make([]protoimpl.MessageInfo, 3)
 var file_dns_proto_goTypes = []any{
 	(RecordSet_Policy)(0), // 0: mica.agent.v1.RecordSet.Policy
 	(*HostedZone)(nil),    // 1: mica.agent.v1.HostedZone
-	(*RecordSet)(nil),     // 2: mica.agent.v1.RecordSet
+	(*Place)(nil),         // 2: mica.agent.v1.Place
+	(*RecordSet)(nil),     // 3: mica.agent.v1.RecordSet
 }
 var file_dns_proto_depIdxs = []int32{
-	0, // 0: mica.agent.v1.RecordSet.policy:type_name -> mica.agent.v1.RecordSet.Policy
-	1, // [1:1] is the sub-list for method output_type
-	1, // [1:1] is the sub-list for method input_type
-	1, // [1:1] is the sub-list for extension type_name
-	1, // [1:1] is the sub-list for extension extendee
-	0, // [0:1] is the sub-list for field type_name
+	2, // 0: mica.agent.v1.HostedZone.client_place:type_name -> mica.agent.v1.Place
+	0, // 1: mica.agent.v1.RecordSet.policy:type_name -> mica.agent.v1.RecordSet.Policy
+	2, // 2: mica.agent.v1.RecordSet.place:type_name -> mica.agent.v1.Place
+	3, // [3:3] is the sub-list for method output_type
+	3, // [3:3] is the sub-list for method input_type
+	3, // [3:3] is the sub-list for extension type_name
+	3, // [3:3] is the sub-list for extension extendee
+	0, // [0:3] is the sub-list for field type_name
 }
 
 func init() { file_dns_proto_init() }
@@ -375,7 +489,7 @@ func file_dns_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_dns_proto_rawDesc), len(file_dns_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   2,
+			NumMessages:   3,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

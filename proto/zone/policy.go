@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"math/rand/v2"
 	"slices"
-	"strings"
 
 	"github.com/miekg/dns"
 
@@ -18,11 +17,16 @@ const (
 	maxAliases = 16
 )
 
-// records returns the answer that the sets of one name and type give, in random order.
-func (z Zone) records(owner string, sets []*Set) []dns.RR { return recordsOf(owner, z.route(sets)) }
+// records returns the answer that the sets of one name and type give, in random order. It returns nothing if stale
+// results of health checks would decide.
+func (z Zone) records(owner string, sets []*Set) []dns.RR {
+	chosen, _ := z.route(sets)
+	return recordsOf(owner, chosen)
+}
 
-// route applies routing policies, and follows the aliases within the zone.
-func (z Zone) route(sets []*Set) []*Set {
+// route applies routing policies, and follows the aliases within the zone. It does not decide if that would take stale
+// results of health checks.
+func (z Zone) route(sets []*Set) (chosen []*Set, decided bool) {
 	router := router{zone: z}
 	for range maxAliases {
 		sets = router.choose(sets)
@@ -31,7 +35,11 @@ func (z Zone) route(sets []*Set) []*Set {
 		}
 		sets = router.target(sets[0])
 	}
-	return sets
+
+	if z.StaleHealth && router.usedCheck {
+		return nil, false
+	}
+	return sets, true
 }
 
 func recordsOf(owner string, sets []*Set) (out []dns.RR) {
@@ -53,59 +61,58 @@ type router struct {
 	zone Zone
 	// known has the health of aliases' targets. Without it, a tree of weighted aliases would take exponential time.
 	known map[string]bool
+	// usedCheck says that a choice has depended on the result of a health check.
+	usedCheck bool
 }
 
 // choose returns the sets that answer. If no set is healthy, all count as healthy, because any answer is better than none.
 func (r *router) choose(sets []*Set) []*Set {
-	if sets = reachable(sets); len(sets) <= 1 {
+	if sets = r.eligible(sets); len(sets) <= 1 {
 		return sets
 	}
-	candidates := slices.DeleteFunc(slices.Clone(sets), func(set *Set) bool { return !r.healthy(set, maxAliases) })
-	if len(candidates) == 0 {
-		candidates = slices.Clone(sets)
-	}
+
 	switch sets[0].Policy {
 	case agentpb.RecordSet_WEIGHTED:
-		return []*Set{byWeight(candidates)}
-	case agentpb.RecordSet_NEAREST:
-		return []*Set{nearest(candidates, r.zone.Region)}
+		return []*Set{byWeight(r.healthyOrAll(sets))}
 	case agentpb.RecordSet_MULTIVALUE:
+		candidates := r.healthyOrAll(sets)
 		rand.Shuffle(len(candidates), func(i, j int) { candidates[i], candidates[j] = candidates[j], candidates[i] })
 		return candidates[:min(len(candidates), maxMultivalue)]
+	case agentpb.RecordSet_NEAREST:
+		sets = byNearness(sets, r.client(), r.zone.Region)
+	case agentpb.RecordSet_PRIMARY, agentpb.RecordSet_SECONDARY:
+		sets = slices.SortedFunc(slices.Values(sets), func(x, y *Set) int { return cmp.Compare(x.Policy, y.Policy) })
 	}
-	primary := max(0, slices.IndexFunc(candidates, func(set *Set) bool { return set.Policy == agentpb.RecordSet_PRIMARY }))
-	return candidates[primary : primary+1]
+
+	// The search ends at the first healthy set, so the health checks of the later sets do not count as used.
+	first := max(0, slices.IndexFunc(sets, func(set *Set) bool { return r.healthy(set, maxAliases) }))
+	return sets[first : first+1]
 }
 
-// reachable drops the geolocation sets for continents and countries, because no client's location is known.
-func reachable(sets []*Set) []*Set {
-	located := func(set *Set) bool { return set.Policy == agentpb.RecordSet_LOCATION }
-	if !slices.ContainsFunc(sets, located) {
+// healthyOrAll returns a new slice with the healthy sets, or with all sets if none is healthy.
+func (r *router) healthyOrAll(sets []*Set) []*Set {
+	healthy := slices.DeleteFunc(slices.Clone(sets), func(set *Set) bool { return !r.healthy(set, maxAliases) })
+	if len(healthy) == 0 {
+		return slices.Clone(sets)
+	}
+	return healthy
+}
+
+// eligible returns the sets that can answer the client. Of geolocation sets, those are the sets whose areas contain the
+// client, from the smallest area to the default.
+func (r *router) eligible(sets []*Set) []*Set {
+	if !slices.ContainsFunc(sets, func(set *Set) bool { return set.Policy == agentpb.RecordSet_LOCATION }) {
 		return sets
 	}
-	return slices.DeleteFunc(slices.Clone(sets), located)
+	return containing(sets, r.client())
 }
 
-// nearest returns the set whose region is closest to the client's. Ties go to the highest bias, and then to the first set
-// identifier.
-func nearest(sets []*Set, region string) *Set {
-	return slices.MinFunc(sets, func(x, y *Set) int {
-		return cmp.Or(closeness(y.Region, region)-closeness(x.Region, region), cmp.Compare(y.Bias, x.Bias),
-			strings.Compare(x.SetIdentifier, y.SetIdentifier))
-	})
-}
-
-// closeness compares two regions by name, because nothing else says where they are. It counts the leading parts that the
-// names share, so eu-west-1 is closer to eu-west-2 than to eu-north-1. A region is closest to itself.
-func closeness(x, y string) (n int) {
-	xs, ys := strings.Split(x, "-"), strings.Split(y, "-")
-	for n < min(len(xs), len(ys)) && xs[n] == ys[n] {
-		n++
+// client returns the client's place, or nil.
+func (r *router) client() *Place {
+	if r.zone.Locate == nil {
+		return nil
 	}
-	if x == y {
-		n++
-	}
-	return n
+	return r.zone.Locate()
 }
 
 // byWeight draws a set. Sets of weight 0 are drawn only if all have that weight.
@@ -126,6 +133,7 @@ func byWeight(sets []*Set) *Set {
 }
 
 func (r *router) healthy(set *Set, depth int) bool {
+	r.usedCheck = r.usedCheck || set.Checked
 	if set.Unhealthy || set.Alias == "" || !set.EvaluateAlias {
 		return !set.Unhealthy
 	}
@@ -135,7 +143,7 @@ func (r *router) healthy(set *Set, depth int) bool {
 			r.known = map[string]bool{}
 		}
 		r.known[set.Alias] = false // ends a loop
-		healthy = slices.ContainsFunc(reachable(r.target(set)), func(target *Set) bool { return r.healthy(target, depth-1) })
+		healthy = slices.ContainsFunc(r.eligible(r.target(set)), func(target *Set) bool { return r.healthy(target, depth-1) })
 		r.known[set.Alias] = healthy
 	}
 	return healthy

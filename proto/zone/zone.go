@@ -20,13 +20,21 @@ import (
 // Set is a record set. Nobody changes it once a zone has it.
 type Set = agentpb.RecordSet
 
+// Place is a location, as far as it is known.
+type Place = agentpb.Place
+
 // Zone is a name and the records at and below it.
 type Zone struct {
 	Name string
 	// Node returns the record sets of a name. A name also exists if only names below it have records.
 	Node func(name string) (sets []*Set, exists bool)
-	// Region is where the client is, for latency and geoproximity sets.
+	// Region is the client's region. Latency and geoproximity sets compare it by name if places do not decide.
 	Region string
+	// Locate returns where the client is, or nil if that is unknown. It is called only if the answer depends on the
+	// result, and may be nil.
+	Locate func() *Place
+	// StaleHealth says that the results of health checks are too old. A question that they would decide then fails.
+	StaleHealth bool
 	// Upstream resolves the targets of aliases to names outside the cloud. If it is nil, such an alias acts as a CNAME record.
 	Upstream Resolver
 }
@@ -39,6 +47,8 @@ type Result struct {
 	Next string
 	// Referral says that the name is delegated to the name servers in Ns.
 	Referral bool
+	// Undecided says that the question has failed because of Zone.StaleHealth.
+	Undecided bool
 }
 
 // ChallengePrefix begins the names of the TXT records that answer ACME challenges. Only the servers know those records.
@@ -77,12 +87,19 @@ func (z Zone) Lookup(asked string, qtype uint16) Result {
 	return out
 }
 
+// undecided is SERVFAIL, because that makes a resolver ask the zone's other name servers. It would believe and cache an
+// empty answer.
+var undecided = Result{Rcode: dns.RcodeServerFailure, Undecided: true}
+
 // answer picks the records for a question from the sets of its name.
 func (z Zone) answer(asked string, qtype uint16, sets []*Set) (out Result) {
 	if qtype == dns.TypeANY && len(sets) > 0 { // one type is enough (RFC 8482), and limits amplification
 		qtype = uint16(sets[0].Type)
 	}
-	chosen := z.route(ofType(sets, qtype))
+	chosen, decided := z.route(ofType(sets, qtype))
+	if !decided {
+		return undecided
+	}
 	if len(chosen) == 1 && chosen[0].OutsideAlias != "" {
 		return z.resolveOutside(asked, chosen[0])
 	}
@@ -90,7 +107,11 @@ func (z Zone) answer(asked string, qtype uint16, sets []*Set) (out Result) {
 		out.Extra = z.glue(out.Answer)
 		return out
 	}
-	if out.Answer = z.records(asked, ofType(sets, dns.TypeCNAME)); len(out.Answer) > 0 {
+
+	if chosen, decided = z.route(ofType(sets, dns.TypeCNAME)); !decided {
+		return undecided
+	}
+	if out.Answer = recordsOf(asked, chosen); len(out.Answer) > 0 {
 		if cname, ok := out.Answer[0].(*dns.CNAME); ok {
 			out.Answer, out.Next = out.Answer[:1], cname.Target
 		}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"net"
+	"net/netip"
 	"slices"
 	"strings"
 	"sync"
@@ -14,11 +15,13 @@ import (
 	"golang.org/x/crypto/acme"
 
 	"github.com/micacloud/mica/cmd/mica/settings"
+	"github.com/micacloud/mica/controlplane/compute/geolocation"
 	"github.com/micacloud/mica/controlplane/compute/nameserver"
 	"github.com/micacloud/mica/controlplane/services/acm"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/hostagent/host/doctor"
+	"github.com/micacloud/mica/internal/base/units"
 	"github.com/micacloud/mica/internal/net/acmehttp"
 )
 
@@ -47,6 +50,9 @@ func nameChecks(ctx context.Context, cfg *settings.Config, server *nameserver.Se
 	}
 	jobs = append(jobs, func() []doctor.Check {
 		return slices.Concat(domainOwnerChecks(cfg, v), privateZoneChecks(v), requestChecks(ctx, cfg, v))
+	})
+	jobs = append(jobs, func() []doctor.Check {
+		return slices.Concat(leaderChecks(cfg, server), geolocationChecks(v, time.Now()))
 	})
 	results := make([][]doctor.Check, len(jobs))
 	var running sync.WaitGroup
@@ -98,13 +104,16 @@ func delegationCheck(ctx context.Context, resolvers []string, server *nameserver
 		resolvers = []string{net.JoinHostPort(conf.Servers[0], conf.Port)}
 	}
 	question := new(dns.Msg).SetQuestion(domain, dns.TypeSOA)
-	own := server.Answer(question)
+	own := server.Answer(question, netip.Addr{})
 	got, _, err := new(dns.Client).ExchangeContext(ctx, question, resolvers[0])
 	switch {
 	case err != nil:
 		check.Detail = fmt.Sprintf("the resolver %s did not answer for %s: %v", resolvers[0], domain, err)
 	case len(got.Answer) == 0 || len(own.Answer) == 0:
 		check.Detail = fmt.Sprintf("the resolver %s does not find %s (%s)", resolvers[0], domain, dns.RcodeToString[got.Rcode])
+	case isFromOtherSite(server, got.Answer[0], own.Answer[0]):
+		check.Status, check.Detail = doctor.Pass, fmt.Sprintf("the resolver %s gets %s from another site of the zone", resolvers[0], domain)
+		return check
 	case !dns.IsDuplicate(got.Answer[0], own.Answer[0]):
 		check.Detail = fmt.Sprintf("the resolver %s gets %s from other name servers, or has cached an earlier SOA record", resolvers[0], domain)
 	default:
@@ -113,6 +122,68 @@ func delegationCheck(ctx context.Context, resolvers []string, server *nameserver
 	}
 	check.Fix = "delegate or forward the domain to --listen-dns; see docs/how-to/dns-on-the-lan.md"
 	return check
+}
+
+// isFromOtherSite reports whether an SOA record comes from another cloud that has the same zone. Its name server must
+// be in this cloud's NS records for the zone.
+func isFromOtherSite(server *nameserver.Server, got, own dns.RR) bool {
+	theirs, ok := got.(*dns.SOA)
+	if !ok || strings.EqualFold(theirs.Ns, dns.Field(own, 1)) {
+		return false
+	}
+
+	listed := server.Answer(new(dns.Msg).SetQuestion(own.Header().Name, dns.TypeNS), netip.Addr{}).Answer
+	return slices.ContainsFunc(listed, func(rr dns.RR) bool { return strings.EqualFold(dns.Field(rr, 1), theirs.Ns) })
+}
+
+// leaderChecks warns while the listener fails some questions because its state is too old.
+func leaderChecks(cfg *settings.Config, server *nameserver.Server) []doctor.Check {
+	check := doctor.Check{
+		Name: "DNS answers", Status: doctor.Warn,
+		Fix: "bring a majority of the servers back; until then, resolvers ask the zone's other name servers",
+	}
+
+	switch {
+	case cfg.ListenDNS == "":
+		return nil
+	case server.Watch.Incomplete():
+		check.Detail = "this server has had no leader since it started, so it answers SERVFAIL where it has no record, " +
+			"and where a health check would choose the record"
+	case server.Watch.StaleHealth():
+		check.Detail = "this server has no leader, so it answers SERVFAIL where a health check would choose the record"
+	default:
+		return nil
+	}
+	return []doctor.Check{check}
+}
+
+// oldDatabase is the age at which many networks of a geolocation database have moved.
+const oldDatabase = 365 * 24 * time.Hour
+
+// geolocationChecks reports on the geolocation data as this server has it. Route 53's findings name the records that
+// lack data.
+func geolocationChecks(v store.View, now time.Time) []doctor.Check {
+	data := geolocation.Data(v)
+	if data == nil {
+		return nil
+	}
+	check := doctor.Check{Name: "DNS geolocation", Status: doctor.Pass}
+	check.Detail = fmt.Sprintf("the data has %s, and was imported on %s", units.Count(data.Ranges, "range"), data.Imported.Format(time.DateOnly))
+
+	for _, source := range data.Sources {
+		if !source.Built.IsZero() && now.Sub(source.Built) > oldDatabase {
+			check.Status = doctor.Warn
+			check.Detail = fmt.Sprintf("the database %q is from %s", source.File, source.Built.Format(time.DateOnly))
+			check.Fix = "import a current database with `mica geolocation import`"
+		}
+	}
+
+	if _, err := geolocation.Table(v); err != nil {
+		check.Status = doctor.Fail
+		check.Detail = fmt.Sprintf("this server cannot use the data, so it treats every client's location as unknown: %v", err)
+		check.Fix = "import the files again with `mica geolocation import`"
+	}
+	return []doctor.Check{check}
 }
 
 // domainOwnerChecks warns if another account had a public zone for --dns-domain before the operator chose that domain.

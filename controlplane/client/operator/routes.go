@@ -172,6 +172,10 @@ var Routes = slices.Concat(reads(
 
 	{Pattern: "PUT advisories/*", Audit: "SetAdvisories"},
 	{Pattern: "DELETE advisories/*", Audit: "DeleteAdvisories"},
+	{Pattern: "GET geolocation"},
+	{Pattern: "GET geolocation/locate"},
+	{Pattern: "PUT geolocation", Audit: "ImportGeolocation"},
+	{Pattern: "DELETE geolocation", Audit: "DeleteGeolocation"},
 	{Pattern: "PUT prices", Audit: "SetPrices"},
 	{Pattern: "POST offerings", Audit: "CreateOffering"},
 	{Pattern: "POST offerings/*/remove", Audit: "DeleteOffering"},

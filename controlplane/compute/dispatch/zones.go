@@ -30,7 +30,8 @@ func (a *assigner) addZones(item *agentpb.Item) (needs []string) {
 	vpc := store.VPCs.Get(a.r, out.Id)
 	for _, z := range nameserver.ZonesOf(a.r, vpc) {
 		out.Region = vpc.Region
-		out.Zones = append(out.Zones, &agentpb.HostedZone{Id: z.ID, Name: z.Name, Private: z.Private})
+		hosted := &agentpb.HostedZone{Id: z.ID, Name: z.Name, Private: z.Private, ClientPlace: nameserver.GuestPlace(a.r, vpc.Region)}
+		out.Zones = append(out.Zones, hosted)
 		needs = append(needs, zonePrefix+z.ID)
 	}
 	return needs

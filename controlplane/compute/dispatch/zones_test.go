@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"net/netip"
+	"slices"
 	"testing"
 
 	"pgregory.net/rapid"
@@ -50,6 +51,35 @@ func TestRecordSetsGoOneByOne(t *testing.T) {
 	step("a disassociation", 1, 103, func(tx *store.Tx) error {
 		return change(tx, store.HostedZones, "Z1", func(z *model.HostedZone) { z.VPCs = nil })
 	})
+}
+
+// TestHostsLearnWhereRegionsAre: an import reaches the VPC's item and the latency sets, and no other set.
+func TestHostsLearnWhereRegionsAre(t *testing.T) {
+	db := store.NewMemory()
+	world(t, db)
+	update(t, db, func(tx *store.Tx) error { return setZoneFeature(tx, model.FeatureHostedZones) })
+	latency := ns.Set("www.public.test.", "A", "10.0.0.1")
+	latency.Policy, latency.Location.Region = model.RoutingLatency, "office-1"
+	ns.AddZone(t, db, model.HostedZone{ID: "Z", Account: owner.Account, Name: "public.test."}, latency)
+	f := newFleet(t, db, hostA)
+	f.send(hostA)
+
+	ns.Locate(t, db, "region:office-1 FR\nregion:"+owner.Region+" JP")
+	f.all.advance()
+	var countries []string
+	for _, item := range f.send(hostA).GetPut() {
+		for _, z := range item.GetVpc().GetZones() {
+			countries = append(countries, z.GetClientPlace().GetCountry())
+		}
+		if set := item.GetRecordSet(); set != nil {
+			countries = append(countries, set.GetPlace().GetCountry())
+		}
+	}
+
+	slices.Sort(countries)
+	if !slices.Equal(countries, []string{"FR", "JP"}) {
+		t.Errorf("the host was told of %q", countries)
+	}
 }
 
 // TestAliasFollowsTheLANPrefix: a load balancer's outside IPv6 address changes with a report of the node's host.

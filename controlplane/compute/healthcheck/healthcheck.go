@@ -126,7 +126,10 @@ func (c *Checker) reconcile(ctx context.Context, db store.DB, id string, now tim
 		p.contrary = 0
 	} else {
 		p.contrary++
-		if p.contrary >= check.FailureThreshold {
+
+		// After a long outage of the cluster, one new attempt says more than the stored result.
+		obsolete := stored != nil && now.Sub(stored.Checked) > 2*refreshEvery
+		if p.contrary >= check.FailureThreshold || obsolete {
 			result.Healthy = seen.ok
 		}
 	}

@@ -152,6 +152,9 @@ func TestThresholdAndNewLeader(t *testing.T) {
 	attempts(500, false, false)
 	leader = &Checker{Reach: loopback}
 	attempts(200, false, true)
+	now = now.Add(time.Hour) // the whole site was down
+	attempts(500, false)
+	attempts(200, false, true)
 	if got := Status(db.Stale(), &check, now); !strings.HasPrefix(got.Report, "Success") || !strings.Contains(got.Failure, "500") {
 		t.Errorf("status: %+v", got)
 	}

@@ -1,7 +1,8 @@
 // Package nameserver turns Route 53's rows into DNS answers. It converts record sets to the form that package zone reads,
 // for the servers and for hosts, and it is the authoritative server behind --listen-dns.
 //
-// Everything here is a function of the replicated state, so every server gives the same answers, also without a leader.
+// Answers are a function of the replicated state, so every server gives the same ones, also without a leader. The
+// exceptions are the answers that an old copy of the state would get wrong: see [LeaderWatch].
 package nameserver
 
 import (
@@ -38,8 +39,12 @@ func Resolve(r store.Reader, row *model.RecordSet) *zone.Set {
 	set := &zone.Set{
 		Zone: row.Zone, Name: row.Name, Type: uint32(dns.StringToType[row.Type]), Ttl: uint32(row.TTL),
 		Policy: policies[row.Policy+row.Failover], SetIdentifier: row.SetIdentifier, Weight: uint32(row.Weight),
-		Unhealthy: row.HealthCheck != "" && !Healthy(r, row.HealthCheck),
-		Region:    cmp.Or(row.Location.Region, row.Location.LocalZoneGroup), Bias: int32(row.Location.Bias),
+		Region: cmp.Or(row.Location.Region, row.Location.LocalZoneGroup), Bias: int32(row.Location.Bias), Place: setPlace(r, row),
+	}
+	if row.HealthCheck != "" {
+		check := store.DNSHealthChecks.Get(r, row.HealthCheck)
+		set.Unhealthy = !Healthy(r, row.HealthCheck)
+		set.Checked = check != nil && !check.Disabled
 	}
 	if row.Location.Country == model.AnyCountry {
 		set.Policy = agentpb.RecordSet_DEFAULT_LOCATION
@@ -66,6 +71,7 @@ func Resolve(r store.Reader, row *model.RecordSet) *zone.Set {
 			z := store.HostedZones.Get(r, row.Zone)
 			set.Data = addressData(balancerAddresses(r, b, z != nil && z.Private), uint16(set.Type))
 		}
+		set.Checked = set.Checked || row.Alias.EvaluateHealth
 		if row.Alias.EvaluateHealth && (len(set.Data) == 0 || !balancerHealthy(r, b)) {
 			set.Unhealthy = true
 		}

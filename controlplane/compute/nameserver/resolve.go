@@ -29,6 +29,7 @@ func Addresses(r store.Reader, v *model.VPC, name string, qtype uint16) (address
 		}
 		hosted := Open(r, z)
 		hosted.Region = v.Region
+		hosted.Locate = func() *zone.Place { return GuestPlace(r, v.Region) }
 		result := hosted.Lookup(name, qtype)
 		return result, !result.Referral
 	})

@@ -33,12 +33,14 @@ const (
 // other names, and zone transfers.
 type Server struct {
 	DB store.DB
-	// Regions are the cloud's regions. Routing policies take every client to be in the first one.
+	// Regions are the cloud's regions. Where a client's location does not decide, it counts as being in the first one.
 	Regions []string
 	// NameServers are the host names of the servers, for the NS records of the operator's domain.
 	NameServers []string
 	// Upstream resolves the targets of aliases to names outside the cloud.
 	Upstream zone.Resolver
+	// Watch says when the state is too old for some answers. It may be nil.
+	Watch *LeaderWatch
 
 	mu      sync.Mutex
 	edition store.Edition // of the record sets that nodes was read from
@@ -98,13 +100,18 @@ func (s *Server) Serve(ctx context.Context, udp net.PacketConn, tcp net.Listener
 
 // ServeDNS implements dns.Handler.
 func (s *Server) ServeDNS(w dns.ResponseWriter, r *dns.Msg) {
-	m, size := s.Answer(r), dns.MaxMsgSize
-	if client, ok := w.RemoteAddr().(*net.UDPAddr); ok {
+	var from netip.Addr
+	if peer, ok := w.RemoteAddr().(interface{ AddrPort() netip.AddrPort }); ok {
+		from = peer.AddrPort().Addr()
+	}
+
+	m, size := s.Answer(r, from), dns.MaxMsgSize
+	if _, ok := w.RemoteAddr().(*net.UDPAddr); ok {
 		size = dns.MinMsgSize
 		if opt := r.IsEdns0(); opt != nil {
 			size = min(max(int(opt.UDPSize()), size), udpSize)
 		}
-		if n := m.Len(); n > size || (n > smallSize && !s.allowLarge(client.AddrPort().Addr())) {
+		if n := m.Len(); n > size || (n > smallSize && !s.allowLarge(from)) {
 			m.Truncated, m.Answer, m.Ns = true, nil, nil // clients ignore the records of a truncated answer (RFC 2181)
 			m.Extra = slices.DeleteFunc(m.Extra, func(rr dns.RR) bool { return rr.Header().Rrtype != dns.TypeOPT })
 		}
@@ -114,10 +121,14 @@ func (s *Server) ServeDNS(w dns.ResponseWriter, r *dns.Msg) {
 	_ = w.WriteMsg(m) // the client asks again
 }
 
-// Answer returns the complete answer to a message.
-func (s *Server) Answer(r *dns.Msg) *dns.Msg {
+// Answer returns the complete answer to a message from an address.
+func (s *Server) Answer(r *dns.Msg, from netip.Addr) *dns.Msg {
 	m, opt := new(dns.Msg).SetReply(r), r.IsEdns0()
 	m.Compress = true
+	option, subnet, validSubnet := clientSubnet(opt)
+	client := Client{Resolver: from, Subnet: subnet}
+
+	failure := ""
 	switch {
 	case r.Opcode != dns.OpcodeQuery:
 		m.Rcode = dns.RcodeNotImplemented
@@ -125,31 +136,49 @@ func (s *Server) Answer(r *dns.Msg) *dns.Msg {
 		m.Rcode = dns.RcodeFormatError
 	case opt != nil && opt.Version() != 0:
 		m.Rcode = dns.RcodeBadVers
+	case !validSubnet:
+		m.Rcode = dns.RcodeFormatError
 	case r.Question[0].Qclass != dns.ClassINET, r.Question[0].Qtype == dns.TypeAXFR, r.Question[0].Qtype == dns.TypeIXFR:
 		m.Rcode = dns.RcodeRefused
 	default:
-		if unknown := s.follow(r.Question[0], m); unknown != "" && len(m.Answer) == 0 {
-			m.Rcode = dns.RcodeRefused
-		}
+		failure = s.follow(r.Question[0], m, &client)
 	}
-	if opt != nil {
-		m.SetEdns0(udpSize, opt.Do())
+	if opt == nil {
+		return m
+	}
+
+	reply := m.SetEdns0(udpSize, opt.Do()).IsEdns0()
+	if option != nil {
+		echo := *option
+		echo.SourceScope = uint8(client.scope)
+		reply.Option = append(reply.Option, &echo)
+	}
+	if failure != "" {
+		reply.Option = append(reply.Option, &dns.EDNS0_EDE{InfoCode: dns.ExtendedErrorCodeNotReady, ExtraText: failure})
 	}
 	return m
 }
 
-// follow is zone.Follow for the public zones and the cloud's names.
+// follow is zone.Follow for the public zones and the cloud's names. It refuses other names. If the question fails
+// because the state is too old, it returns the reason.
 //
 // A CNAME chain enters another account's zone only if that zone is below the previous one. Any account can create a zone with
 // the name of a CNAME's outside target, and a forwarder such as dnsmasq would pass that zone's records on to its clients.
-func (s *Server) follow(q dns.Question, m *dns.Msg) (unknown string) {
+func (s *Server) follow(q dns.Question, m *dns.Msg, client *Client) (failure string) {
+	// The watch is asked first, so that the view is at least as new as the watch says.
+	incomplete, staleHealth := s.Watch.Incomplete(), s.Watch.StaleHealth()
 	v := s.DB.Stale()
-	var region string
-	if len(s.Regions) > 0 {
-		region = s.Regions[0]
+
+	hosted := zone.Zone{
+		Upstream: s.Upstream, StaleHealth: staleHealth,
+		Locate: func() *zone.Place { return client.Locate(v) },
 	}
+	if len(s.Regions) > 0 {
+		hosted.Region = s.Regions[0]
+	}
+
 	var previous *model.HostedZone
-	return zone.Follow(q, m, func(name string) (zone.Result, bool) {
+	unknown := zone.Follow(q, m, func(name string) (zone.Result, bool) {
 		z := answeringZone(v, dns.CanonicalName(name), q.Qtype)
 		if result, known := s.lookupCloud(v, name, q.Qtype, z); known || z == nil {
 			return result, known
@@ -158,11 +187,35 @@ func (s *Server) follow(q dns.Question, m *dns.Msg) (unknown string) {
 			return zone.Result{}, false
 		}
 		previous = z
-		return zone.Zone{Name: z.Name, Region: region, Upstream: s.Upstream, Node: func(name string) ([]*zone.Set, bool) {
+
+		hosted.Name = z.Name
+		hosted.Node = func(name string) ([]*zone.Set, bool) {
 			n := s.node(v, z, name)
 			return n.sets, n.exists
-		}}.Lookup(name, q.Qtype), true
+		}
+		result := hosted.Lookup(name, q.Qtype)
+		if result.Undecided {
+			failure = "no leader, so the results of health checks are too old"
+		}
+		return result, true
 	})
+
+	if unknown != "" && len(m.Answer) == 0 {
+		m.Rcode = dns.RcodeRefused
+	}
+
+	// A resolver would cache the claim that a record does not exist, and would not ask the zone's other name servers.
+	if incomplete && isNegative(m) {
+		m.Rcode, m.Authoritative, m.Answer, m.Ns = dns.RcodeServerFailure, false, nil, nil
+		return "no leader since the start, so this server may lack records"
+	}
+	return failure
+}
+
+// isNegative reports whether an answer says that a zone, a name or a record does not exist.
+func isNegative(m *dns.Msg) bool {
+	hasSOA := len(m.Ns) > 0 && m.Ns[0].Header().Rrtype == dns.TypeSOA
+	return hasSOA || m.Rcode == dns.RcodeNameError || m.Rcode == dns.RcodeRefused
 }
 
 // node is readNode with a cache, which saves parsing the values for each question. Any change of a record set empties it.
@@ -188,7 +241,7 @@ func (s *Server) node(v store.View, z *model.HostedZone, name string) node {
 
 // size estimates the bytes of a cached node. A zone's owner chooses them.
 func (n node) size() int {
-	const perNode, perSet, perValue = 160, 320, 32
+	const perNode, perSet, perValue = 160, 448, 32
 	size := perNode
 	for _, set := range n.sets {
 		size += perSet

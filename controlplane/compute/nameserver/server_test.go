@@ -29,6 +29,9 @@ const (
 	balancerName = "web-00000000000000ab.elb.eu-1."
 )
 
+// nowhere is the address of a client whose location does not matter.
+var nowhere netip.Addr
+
 func alias(name, recordType, zone, target string, evaluate bool) model.RecordSet {
 	return model.RecordSet{Name: name, Type: recordType, Alias: model.RecordAlias{Zone: zone, Name: target, EvaluateHealth: evaluate}}
 }
@@ -307,7 +310,7 @@ func TestRouting(t *testing.T) {
 	seen := func(label string) map[string]int {
 		out := map[string]int{}
 		for range draws {
-			out[strings.ReplaceAll(strings.TrimPrefix(summary(server.Answer(question(label+".example.test A"))), "NOERROR aa A "), "10.0.0.", "")]++
+			out[strings.ReplaceAll(strings.TrimPrefix(summary(server.Answer(question(label+".example.test A"), nowhere)), "NOERROR aa A "), "10.0.0.", "")]++
 		}
 		return out
 	}
@@ -337,7 +340,7 @@ func TestRouting(t *testing.T) {
 	if got := seen("w")["1"]; got < 650 || got > 850 { // more than seven standard deviations
 		t.Errorf("the set with three quarters of the weight gave %d of %d answers", got, draws)
 	}
-	if m := server.Answer(question("dozen.example.test A")); len(m.Answer) != 8 {
+	if m := server.Answer(question("dozen.example.test A"), nowhere); len(m.Answer) != 8 {
 		t.Errorf("12 multivalue sets: %v", m)
 	}
 }
@@ -345,9 +348,9 @@ func TestRouting(t *testing.T) {
 func TestChangesAreAnsweredAtOnce(t *testing.T) {
 	db, server := cloud(t)
 	for _, address := range []string{"10.0.0.1", "10.0.0.2"} {
-		server.Answer(question("new.example.test A"))
+		server.Answer(question("new.example.test A"), nowhere)
 		ns.Put(t, db, "Z1", ns.Set("new.example.test.", "A", address))
-		if got := summary(server.Answer(question("new.example.test A"))); got != "NOERROR aa A "+address {
+		if got := summary(server.Answer(question("new.example.test A"), nowhere)); got != "NOERROR aa A "+address {
 			t.Errorf("after a change to %s: %s", address, got)
 		}
 	}
@@ -395,6 +398,8 @@ func FuzzListener(f *testing.F) {
 		f.Add(b)
 	}
 	f.Add(make([]byte, 12))
+	located, _ := withSubnet("www", "2001:db8:1::/56").Pack()
+	f.Add(located)
 	f.Fuzz(func(t *testing.T, b []byte) {
 		var q, m dns.Msg
 		if q.Unpack(b) != nil {

@@ -29,8 +29,9 @@ type node struct {
 
 func readNode(r store.Reader, z *model.HostedZone, name string) (n node) {
 	for row := range store.RecordSetsByName.All(r, store.Key(z.ID, name)) {
-		n.sets = append(n.sets, Resolve(r, row))
-		n.derived = n.derived || row.HealthCheck != "" || (row.IsAlias() && row.Alias.Zone != row.Zone)
+		set := Resolve(r, row)
+		n.sets = append(n.sets, set)
+		n.derived = n.derived || row.HealthCheck != "" || set.Region != "" || (row.IsAlias() && row.Alias.Zone != row.Zone)
 	}
 	if !z.Private && strings.HasPrefix(name, zone.ChallengePrefix) {
 		n.derived = true

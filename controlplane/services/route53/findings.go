@@ -20,12 +20,16 @@ func findings(_ context.Context, tx *store.Tx) (all []kit.Finding) {
 		if z.Private && len(z.VPCs) == 0 {
 			add("no VPC is associated, so nobody can resolve its names. Associate a VPC, or delete the zone.")
 		}
+		if cause := whyUnanswered(tx, z); cause != "" {
+			add("some geolocation records never answer. %s", cause)
+		}
 		for set := range store.RecordSetsByZone.All(tx, z.ID) {
 			if set.IsAlias() && !hasTarget(tx, z, set) {
 				add("the %s is an alias to %s, which no longer exists. Change or delete the record.", describe(set), showName(set.Alias.Name))
 			}
-			if set.Policy == model.RoutingGeolocation && !slices.ContainsFunc(setsOf(tx, z.ID, set.Name, set.Type), isDefaultLocation) {
-				add("the %s never answers, because clients' locations are unknown. Add a record with the CountryCode *.", describe(set))
+			if lacksDefault(tx, set) {
+				add("the %s has no default record beside it, so clients in other places get an empty answer. "+
+					"Add a record with the CountryCode *.", describe(set))
 			}
 			if set.HealthCheck != "" && store.DNSHealthChecks.Get(tx, set.HealthCheck) == nil {
 				add("the %s always counts as healthy, because its health check was deleted. Choose another check.", describe(set))
@@ -33,4 +37,14 @@ func findings(_ context.Context, tx *store.Tx) (all []kit.Finding) {
 		}
 	}
 	return all
+}
+
+// lacksDefault reports whether a set is the first of a group of geolocation sets that has no default set.
+func lacksDefault(r store.Reader, set *model.RecordSet) bool {
+	if set.Policy != model.RoutingGeolocation {
+		return false
+	}
+
+	group := setsOf(r, set.Zone, set.Name, set.Type)
+	return group[0].ID == set.ID && !slices.ContainsFunc(group, isDefaultLocation)
 }

@@ -2,7 +2,6 @@ package route53_test
 
 import (
 	"fmt"
-	"strings"
 	"testing"
 )
 
@@ -33,21 +32,6 @@ func TestRefusedLocations(t *testing.T) {
 	c.Refused("InvalidChangeBatch: same name, type and location", changeSets, routed("CREATE", "b", west, "10.0.0.1"))
 	c.Refused("InvalidChangeBatch: a latency set exists", changeSets, routed("CREATE", "b", `"GeoProximityLocation":{"AWSRegion":"x"}`, "10.0.0.1"))
 	c.Refused("InvalidChangeBatch: do not match", changeSets, routed("DELETE", "a", `"Region":"eu-west-2"`, "10.0.0.1"))
-}
-
-func TestGeolocationNeedsADefault(t *testing.T) {
-	c := setup(t)
-	c.Do(changeSets, routed("CREATE", "a", `"GeoLocation":{"CountryCode":"US","SubdivisionCode":"WA"}`, "10.0.0.1"))
-	c.Do(`ListResourceRecordSets {"Id":"$zone"}`).Want("ResourceRecordSets.2.GeoLocation.SubdivisionCode", "WA")
-	c.Do(askWWW).Want("ResponseCode", "NOERROR").Want("RecordData.#", "0")
-	if got := findings(t, c); !strings.Contains(got, "never answers") {
-		t.Errorf("findings: %s", got)
-	}
-	c.Do(changeSets, routed("CREATE", "b", `"GeoLocation":{"CountryCode":"*"}`, "10.0.0.2"))
-	c.Do(askWWW).Want("RecordData.0", "10.0.0.2")
-	if got := findings(t, c); got != "[]" {
-		t.Errorf("findings: %s", got)
-	}
 }
 
 func TestGeoproximityPrefersTheRegion(t *testing.T) {

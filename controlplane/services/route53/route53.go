@@ -45,7 +45,7 @@ func With(cfg Config, regions []string, quotas map[string]int) func(*kit.Env) ki
 		a := &API{Config: cfg, env: env, regions: regions, limits: quota.Limits{Cloud: quotas}}
 		return kit.Service{
 			API: route53.Service, Register: a.register, Quotas: allQuotas, Policies: managedPolicies, Tags: tagsOf, TagIndex: tagIndex, Findings: findings,
-			Title: "Amazon Route 53",
+			Title: "Amazon Route 53", Problems: problems,
 			Reading: kit.Reading{
 				ReadOnly: []string{"Get*", "List*", "Test*"},
 				Audit:    []string{"Get*", "List*"},
@@ -78,6 +78,7 @@ func (a *API) register(r *kit.Registry) {
 	a.registerChecks(r)
 	a.registerDelegationSets(r)
 	a.registerLimits(r)
+	registerGeolocations(r)
 	registerTags(r)
 	r.ResourcesOf("route53", resources)
 }

@@ -29,6 +29,17 @@ var (
 	RecordSetsByName        = by(RecordSets, "name", func(r *model.RecordSet) string { return Key(r.Zone, r.Name) })
 	RecordSetsByAlias       = by(RecordSets, "alias", func(r *model.RecordSet) string { return r.Alias.Target() })
 	RecordSetsByHealthCheck = by(RecordSets, "health_check", func(r *model.RecordSet) string { return r.HealthCheck })
+	// RecordSetsWithArea has the geolocation sets that are not defaults, by zone.
+	RecordSetsWithArea = by(RecordSets, "area", func(r *model.RecordSet) string {
+		if r.Policy != model.RoutingGeolocation || r.Location.Country == model.AnyCountry {
+			return ""
+		}
+		return r.Zone
+	})
+
+	GeoData    = Define("geo_data", byOperator, func(r *model.GeoData) string { return r.ID }).Since(26)
+	GeoParts   = Define("geo_parts", byOperator, func(r *model.GeoPart) string { return r.ID }).Since(26).Uncached()
+	GeoRegions = Define("geo_regions", byOperator, func(r *model.GeoRegion) string { return r.Name }).Since(26)
 
 	ZoneChanges      = Define("zone_changes", byQuota, func(r *model.ZoneChange) string { return r.ID }).Since(11)
 	ZoneChangesByAge = by(ZoneChanges, "age",

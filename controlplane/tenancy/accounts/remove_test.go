@@ -29,6 +29,7 @@ var notOfAccounts = map[string]string{
 	"hosts":                          "hosts host_usage host_devices removed_hosts spot_prices ceph transfer_meters",
 	"the operator's settings": "tunnel_encryption cloud_settings cpu_settings rebalance_settings cloud_domains ipv6_ranges " +
 		"classes organizations single_sign_on usage_settings price_lists offerings replication_settings api_addresses advisory_feeds advisory_sets",
+	"the operator's locations of IP addresses":               "geo_data geo_parts geo_regions",
 	"backups keep a deleted account until they expire":       "backup_plans backups",
 	"the operator's, and they end when their bucket is gone": "bucket_jobs",
 	"the operator's notifications about problems":            "problem_targets seen_problems",

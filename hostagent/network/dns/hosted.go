@@ -57,9 +57,13 @@ func (h *handler) lookup(vpc *agentpb.VPC, asked string, qtype uint16, asker str
 		return zone.Result{}, false // only the control plane's DNS server knows this name
 	}
 
-	node := func(name string) ([]*agentpb.RecordSet, bool) { return h.records(hosted.Id, name) }
-	upstream := func(name string, qtype uint16) *dns.Msg { return h.askUpstream(name, qtype, asker) }
-	result := zone.Zone{Name: hosted.Name, Node: node, Region: vpc.GetRegion(), Upstream: upstream}.Lookup(asked, qtype)
+	// StaleHealth stays false, however long the servers are away. A guest has no other resolver to ask, so the last
+	// known results of health checks are better than a failure.
+	result := zone.Zone{
+		Name: hosted.Name, Region: vpc.GetRegion(), Locate: hosted.GetClientPlace,
+		Node:     func(name string) ([]*agentpb.RecordSet, bool) { return h.records(hosted.Id, name) },
+		Upstream: func(name string, qtype uint16) *dns.Msg { return h.askUpstream(name, qtype, asker) },
+	}.Lookup(asked, qtype)
 	return result, !result.Referral // the host's resolvers must follow a referral to other name servers, because guests cannot
 }
 

@@ -132,3 +132,25 @@ func FuzzHostedZones(f *testing.F) {
 		}
 	})
 }
+
+// TestGuestsAreWhereTheirRegionIs also shows that a health check decides on a host, which never asks for a leader.
+func TestGuestsAreWhereTheirRegionIs(t *testing.T) {
+	sets := []*zone.Set{
+		{Policy: agentpb.RecordSet_LOCATION, Place: &zone.Place{Country: "DE"}, Checked: true, Data: [][]byte{{10, 0, 0, 1}}},
+		{Policy: agentpb.RecordSet_DEFAULT_LOCATION, Data: [][]byte{{10, 0, 0, 2}}},
+	}
+	for _, set := range sets {
+		set.Type = uint32(dns.TypeA)
+	}
+	h := hostedHandler(t)
+	h.records = func(string, string) ([]*zone.Set, bool) { return sets, true }
+
+	for want, place := range map[string]*zone.Place{"10.0.0.1": {Continent: "EU", Country: "DE"}, "10.0.0.2": nil} {
+		for _, z := range h.vpc().Zones {
+			z.ClientPlace = place
+		}
+		if m := h.answer(hostedQuestion("example.net A"), guestENI); len(m.Answer) != 1 || dns.Field(m.Answer[0], 1) != want {
+			t.Errorf("a guest in %v got %v, want %s", place, m, want)
+		}
+	}
+}

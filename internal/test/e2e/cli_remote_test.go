@@ -12,6 +12,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/net/geo"
+	"github.com/micacloud/mica/internal/test/geotest"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
@@ -103,6 +105,10 @@ func TestCommandsFromAnotherMachine(t *testing.T) {
 	amy, dir := m.NewAccount("amy").Keys, t.TempDir()
 	writePrivateFile(t, filepath.Join(dir, "roster.csv"), []byte("name,email\nBo Li,bo@example.edu\n"))
 	writePrivateFile(t, filepath.Join(dir, "disk.raw"), append(make([]byte, 510), append([]byte{0x55, 0xaa}, make([]byte, 1<<20-512)...)...))
+	seattle := geotest.City(geo.Place{Continent: "NA", Country: "US", Subdivision: "WA"})
+	writePrivateFile(t, filepath.Join(dir, "world.mmdb"), geotest.Database(t, map[string]geotest.Record{"10.0.0.0/8": seattle}))
+	writePrivateFile(t, filepath.Join(dir, "offices.csv"), []byte("10.1.0.0/16,DE\nregion:office-1,DE,BY,48.1,11.6\n"))
+	writePrivateFile(t, filepath.Join(dir, "jp.zone"), []byte("10.2.0.0/16\n"))
 	owner := *m
 	owner.Keys = amy
 	owner.MustAWS(nil, "s3api", "create-bucket", "--bucket", "photos", "--create-bucket-configuration", "LocationConstraint="+Region)

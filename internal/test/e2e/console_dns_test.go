@@ -1,8 +1,11 @@
 package e2e
 
 import (
+	"os"
+	"path/filepath"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -46,4 +49,64 @@ func TestConsoleDNS(t *testing.T) {
 	}
 	o.Sees("No hosted zones.")
 	o.Sees("No health checks.")
+}
+
+// TestConsoleRoutesByLocation creates, tests, changes and deletes a record of each policy that has a place.
+//
+//testrun:covers controlplane/services/route53 controlplane/compute/geolocation
+func TestConsoleRoutesByLocation(t *testing.T) {
+	testkit.Long(t, testkit.GroupConsole)
+	m := Start(t, Options{Sim: true})
+	o := newOwner(t, m)
+	o.open("DNS")
+	o.Click("Create hosted zone…")
+	o.Submit("Domain name", "shop.example", "Type", "Public")
+	o.Click("shop.example")
+
+	create := func(name, address, policy string, place ...string) {
+		t.Helper()
+		o.Click("Create record…")
+		o.Submit(append([]string{"Name", name, "Values", address, "Routing policy", policy, "Record ID", "to-" + address}, place...)...)
+	}
+	create("www", "10.0.0.1", "Geolocation", "Country code", "us", "Subdivision code", "wa")
+	create("www", "10.0.0.2", "Geolocation", "Clients in", "All other places")
+	create("near", "10.0.0.3", "Geoproximity", "Latitude", "48.10", "Longitude", "11.6", "Bias", "-5")
+	create("fast", "10.0.0.4", "Latency", "Region of the endpoint", "office-1")
+	for _, policy := range []string{"Geolocation, US-WA", "Geolocation, All other places", "Geoproximity, 48.10 11.6 (bias -5)", "Latency, office-1"} {
+		o.Sees(policy)
+	}
+	o.Sees("this cloud has no geolocation data")
+	o.Inspect("hosted zone with locations")
+
+	list := filepath.Join(t.TempDir(), "networks.csv")
+	require.NoError(t, os.WriteFile(list, []byte("10.1.0.0/16,US,WA\n10.2.0.0/16,DE\n"), 0o644))
+	m.CLI("geolocation", "import", list)
+
+	answers := func(client, want string) {
+		t.Helper()
+		o.ClickInRow("to-10.0.0.1", "Test…")
+		o.Fill("Client's IP address", client)
+		o.Click("Test record")
+		o.Sees("The answer is " + want)
+		o.Click("Done")
+	}
+	answers("10.1.0.1", "10.0.0.1")
+	answers("10.2.0.1", "10.0.0.2")
+
+	o.ClickInRow("to-10.0.0.1", "Edit…")
+	o.Submit("Clients in", "Europe")
+	o.Sees("Geolocation, Europe")
+	answers("10.2.0.1", "10.0.0.1")
+	o.ClickInRow("to-10.0.0.3", "Edit…")
+	o.Submit("Bias", "10")
+	o.Sees("Geoproximity, 48.10 11.6 (bias 10)")
+
+	for _, address := range []string{"10.0.0.1", "10.0.0.2", "10.0.0.3", "10.0.0.4"} {
+		o.ClickInRow("to-"+address, "Delete")
+		o.Submit()
+	}
+	o.open("DNS")
+	o.ClickInRow("shop.example", "Delete")
+	o.Submit()
+	o.Sees("No hosted zones.")
 }

@@ -6,9 +6,11 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/controlplane/compute/geolocation"
 	"github.com/micacloud/mica/controlplane/compute/nameserver"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/net/geo/geofile"
 	"github.com/micacloud/mica/internal/test/require"
 )
 
@@ -61,4 +63,26 @@ func Serve(t testing.TB, s *nameserver.Server) string {
 		}
 	})
 	return udp.LocalAddr().String()
+}
+
+// Encode returns the table of a list of networks, as `mica geolocation import` sends it.
+func Encode(t testing.TB, list string) []byte {
+	t.Helper()
+	var builder geofile.Builder
+	_, err := builder.Read(strings.NewReader(list))
+	require.NoError(t, err)
+	table, err := builder.Table()
+	require.NoError(t, err)
+
+	encoded, err := table.Encode()
+	require.NoError(t, err)
+	return encoded
+}
+
+// Locate replaces the geolocation data with a list of networks.
+func Locate(t testing.TB, db store.DB, list string) {
+	t.Helper()
+	prepared, err := geolocation.Prepare(Encode(t, list), []model.GeoSource{{File: "list.txt"}})
+	require.NoError(t, err)
+	Update(t, db, prepared.Save)
 }

@@ -2537,6 +2537,10 @@ var services = []service{
 		},
 		"GetChange":     func() (input, output) { return new(route53.GetChangeRequest), new(route53.GetChangeResponse) },
 		"TestDNSAnswer": func() (input, output) { return new(route53.TestDNSAnswerRequest), new(route53.TestDNSAnswerResponse) },
+		"ListGeoLocations": func() (input, output) {
+			return new(route53.ListGeoLocationsRequest), new(route53.ListGeoLocationsResponse)
+		},
+		"GetGeoLocation": func() (input, output) { return new(route53.GetGeoLocationRequest), new(route53.GetGeoLocationResponse) },
 		"CreateHealthCheck": func() (input, output) {
 			return new(route53.CreateHealthCheckRequest), new(route53.CreateHealthCheckResponse)
 		},

@@ -446,6 +446,26 @@ func (v *GetDNSSECRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *GetGeoLocationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "continentcode":
+			v.ContinentCode = d.Text(k)
+			d.Length(k, v.ContinentCode, 2, 2)
+		case "countrycode":
+			v.CountryCode = d.Text(k)
+			d.Length(k, v.CountryCode, 1, 2)
+		case "subdivisioncode":
+			v.SubdivisionCode = d.Text(k)
+			d.Length(k, v.SubdivisionCode, 1, 3)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *GetHealthCheckCountRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -658,6 +678,28 @@ func (v *HostedZoneConfig) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.Comment, 0, 256)
 		case "PrivateZone":
 			v.PrivateZone = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ListGeoLocationsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "startcontinentcode":
+			v.StartContinentCode = d.Text(k)
+			d.Length(k, v.StartContinentCode, 2, 2)
+		case "startcountrycode":
+			v.StartCountryCode = d.Text(k)
+			d.Length(k, v.StartCountryCode, 1, 2)
+		case "startsubdivisioncode":
+			v.StartSubdivisionCode = d.Text(k)
+			d.Length(k, v.StartSubdivisionCode, 1, 3)
+		case "maxitems":
+			v.MaxItems = d.Text(k)
 		default:
 			d.Unknown(k)
 		}
@@ -1258,6 +1300,12 @@ func (v *GetDNSSECRequest) AsksDryRun() (asked, has bool) { return false, false 
 func (v *GetDNSSECRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetGeoLocationRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetGeoLocationRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetHealthCheckCountRequest) AsksDryRun() (asked, has bool) { return false, false }
 
 // Idempotency returns the client token, and whether the action has such a parameter.
@@ -1314,6 +1362,12 @@ func (v *GetReusableDelegationSetRequest) AsksDryRun() (asked, has bool) { retur
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *GetReusableDelegationSetRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ListGeoLocationsRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListGeoLocationsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListHealthChecksRequest) AsksDryRun() (asked, has bool) { return false, false }

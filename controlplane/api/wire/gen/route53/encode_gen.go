@@ -325,6 +325,20 @@ func (v *GeoLocation) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *GeoLocationDetails) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<ContinentCode>", v.ContinentCode)
+	b = xmlenc.String(b, "<ContinentName>", v.ContinentName)
+	b = xmlenc.String(b, "<CountryCode>", v.CountryCode)
+	b = xmlenc.String(b, "<CountryName>", v.CountryName)
+	b = xmlenc.String(b, "<SubdivisionCode>", v.SubdivisionCode)
+	b = xmlenc.String(b, "<SubdivisionName>", v.SubdivisionName)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *GeoProximityLocation) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -385,6 +399,19 @@ func (v *GetDNSSECResponse) AppendXML(b []byte) []byte {
 			b = append(b, "</member>"...)
 		}
 		b = append(b, "</KeySigningKeys>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *GetGeoLocationResponse) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.GeoLocationDetails != nil {
+		b = append(b, "<GeoLocationDetails>"...)
+		b = v.GeoLocationDetails.AppendXML(b)
+		b = append(b, "</GeoLocationDetails>"...)
 	}
 	return b
 }
@@ -731,6 +758,28 @@ func (v *LinkedService) AppendXML(b []byte) []byte {
 	}
 	b = xmlenc.String(b, "<ServicePrincipal>", v.ServicePrincipal)
 	b = xmlenc.String(b, "<Description>", v.Description)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ListGeoLocationsResponse) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.GeoLocationDetailsList != nil {
+		b = append(b, "<GeoLocationDetailsList>"...)
+		for _, e := range v.GeoLocationDetailsList {
+			b = append(b, "<GeoLocationDetails>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</GeoLocationDetails>"...)
+		}
+		b = append(b, "</GeoLocationDetailsList>"...)
+	}
+	b = xmlenc.Bool(b, "<IsTruncated>", v.IsTruncated)
+	b = xmlenc.String(b, "<NextContinentCode>", v.NextContinentCode)
+	b = xmlenc.String(b, "<NextCountryCode>", v.NextCountryCode)
+	b = xmlenc.String(b, "<NextSubdivisionCode>", v.NextSubdivisionCode)
+	b = xmlenc.String(b, "<MaxItems>", v.MaxItems)
 	return b
 }
 

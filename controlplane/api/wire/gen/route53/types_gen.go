@@ -233,6 +233,16 @@ type GeoLocation struct {
 	SubdivisionCode *string
 }
 
+// GeoLocationDetails is the structure of that name in the model.
+type GeoLocationDetails struct {
+	ContinentCode   *string
+	ContinentName   *string
+	CountryCode     *string
+	CountryName     *string
+	SubdivisionCode *string
+	SubdivisionName *string
+}
+
 // GeoProximityLocation is the structure of that name in the model.
 type GeoProximityLocation struct {
 	AWSRegion      *string
@@ -271,6 +281,18 @@ type GetDNSSECRequest struct {
 type GetDNSSECResponse struct {
 	Status         *DNSSECStatus
 	KeySigningKeys []*KeySigningKey
+}
+
+// GetGeoLocationRequest is the structure of that name in the model.
+type GetGeoLocationRequest struct {
+	ContinentCode   *string `wire:"continentcode,querystring"`
+	CountryCode     *string `wire:"countrycode,querystring"`
+	SubdivisionCode *string `wire:"subdivisioncode,querystring"`
+}
+
+// GetGeoLocationResponse is the structure of that name in the model.
+type GetGeoLocationResponse struct {
+	GeoLocationDetails *GeoLocationDetails
 }
 
 // GetHealthCheckCountRequest is the structure of that name in the model.
@@ -477,6 +499,24 @@ type KeySigningKey struct {
 type LinkedService struct {
 	ServicePrincipal *string
 	Description      *string
+}
+
+// ListGeoLocationsRequest is the structure of that name in the model.
+type ListGeoLocationsRequest struct {
+	StartContinentCode   *string `wire:"startcontinentcode,querystring"`
+	StartCountryCode     *string `wire:"startcountrycode,querystring"`
+	StartSubdivisionCode *string `wire:"startsubdivisioncode,querystring"`
+	MaxItems             *string `wire:"maxitems,querystring"`
+}
+
+// ListGeoLocationsResponse is the structure of that name in the model.
+type ListGeoLocationsResponse struct {
+	GeoLocationDetailsList []*GeoLocationDetails
+	IsTruncated            *bool
+	NextContinentCode      *string
+	NextCountryCode        *string
+	NextSubdivisionCode    *string
+	MaxItems               *string
 }
 
 // ListHealthChecksRequest is the structure of that name in the model.

@@ -2,7 +2,7 @@
 import { dnsWords as w } from "../words/dns.ts";
 import { rest, type Node } from "./api.ts";
 import { cloud } from "./cloud.ts";
-import { element, type Members } from "./xml-request.ts";
+import { element, membersOf as allMembers, type Members } from "./xml-request.ts";
 
 const call = (method: string, path: string, body = ""): Promise<Node> => rest(cloud.firstRegion, "route53", method, `2013-04-01/${path}`, body);
 export const get = (path: string): Promise<Node> => call("GET", path);
@@ -41,7 +41,31 @@ export const valuesOf = (record: Node): string[] => record.list("ResourceRecords
 export function policyOf(record: Node): keyof typeof w.record.policies {
   const failover = record.text("Failover");
   if (failover === "PRIMARY" || failover === "SECONDARY") return failover;
+  if (record.text("Region") !== "") return "latency";
+  if (record.at("GeoLocation").list().length > 0) return "geolocation";
+  if (record.at("GeoProximityLocation").list().length > 0) return "geoproximity";
   return record.text("Weight") !== "" ? "weighted" : record.text("MultiValueAnswer") === "true" ? "multivalue" : "simple";
+}
+
+/** Names the place of a latency, geolocation or geoproximity record. It returns "" for other records. */
+export function placeOf(record: Node): string {
+  const area = record.at("GeoLocation"), near = record.at("GeoProximityLocation");
+  if (area.text("CountryCode") === "*") return w.location.areas.default;
+
+  const continents: Readonly<Record<string, string>> = w.location.continents;
+  const bias = Number(near.text("Bias"));
+  return [
+    record.text("Region"), continents[area.text("ContinentCode")], [area.text("CountryCode"), area.text("SubdivisionCode")].filter(Boolean).join("-"),
+    near.text("AWSRegion"), near.text("LocalZoneGroup"), near.text("Coordinates", "Latitude"), near.text("Coordinates", "Longitude"),
+    bias === 0 ? "" : w.location.biased(bias),
+  ].filter(Boolean).join(" ");
+}
+
+/** Asks for the answer to a record's name and type. `client` is the address of a resolver, or "". */
+export function testAnswer(zone: Zone, record: Node, client: string): Promise<Node> {
+  const query = { hostedzoneid: zone.id, recordname: record.text("Name"), recordtype: record.text("Type"), resolverip: client };
+  const given = Object.entries(query).filter(([, value]) => value !== "");
+  return get(`testdnsanswer?${given.map(([name, value]) => `${name}=${encodeURIComponent(value)}`).join("&")}`);
 }
 
 /** A listed record set as a DELETE must repeat it. */
@@ -50,7 +74,9 @@ function membersOf(record: Node): Members {
   const data = record.text("AliasTarget", "DNSName") === ""
     ? { ResourceRecords: { ResourceRecord: valuesOf(record).map((Value) => ({ Value })) } }
     : { AliasTarget: pick(record.at("AliasTarget"), "HostedZoneId", "DNSName", "EvaluateTargetHealth") };
-  return { ...pick(record, "Name", "Type", "SetIdentifier", "Weight", "Failover", "MultiValueAnswer", "TTL", "HealthCheckId"), ...data };
+  const copy = (name: string): Members => ({ [name]: record.all(name).map(allMembers) });
+  const simple = pick(record, "Name", "Type", "SetIdentifier", "Weight", "Region", "Failover", "MultiValueAnswer", "TTL", "HealthCheckId");
+  return { ...simple, ...copy("GeoLocation"), ...copy("GeoProximityLocation"), ...data };
 }
 
 /** Deletes one record set and creates another in one batch. The deletion fails if somebody changed the set meanwhile. */

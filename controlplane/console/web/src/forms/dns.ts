@@ -2,12 +2,13 @@
 import type { Node } from "../data/api.ts";
 import { listBalancers } from "../data/balancers.ts";
 import { cloud } from "../data/cloud.ts";
-import { listChecks, policyOf, post, readable, reference, replaceRecord, targetOf, valuesOf, type Zone } from "../data/dns.ts";
+import { listChecks, policyOf, post, readable, reference, replaceRecord, targetOf, testAnswer, valuesOf, type Zone } from "../data/dns.ts";
 import { describe, ifPermitted } from "../data/resources.ts";
 import { recordValues } from "../data/txt-records.ts";
 import type { Members } from "../data/xml-request.ts";
 import { choicesOf, labelled, type Choice, type Form, type FormField, type Values } from "../parts/form.ts";
 import { dnsWords as w } from "../words/dns.ts";
+import { locationFields, locationMembers } from "./dns-location.ts";
 
 const vpcField: FormField = {
   kind: "select", name: "vpc", label: w.zone.vpc, none: w.zone.noVPCs,
@@ -70,6 +71,7 @@ function policyFields(old?: Node): FormField[] {
     { kind: "select", name: "policy", label: r.policy, initial: old === undefined ? "simple" : policyOf(old), choices: labelled(r.policies) },
     { kind: "text", name: "identifier", label: r.identifier, help: r.identifierHelp, initial: old?.text("SetIdentifier") ?? "", when: routed },
     { kind: "number", name: "weight", label: r.weight, min: 0, max: 255, initial: Number(old?.text("Weight") || 100), when: (v) => v.text("policy") === "weighted" },
+    ...locationFields(old),
     { kind: "select", name: "check", label: r.check, initial: check || "none", choices: checks, when: routed },
   ];
 }
@@ -86,6 +88,7 @@ function recordOf(zone: Zone, type: string, v: Values): Members {
     Weight: policy === "weighted" ? v.number("weight") : undefined,
     Failover: policy === "PRIMARY" || policy === "SECONDARY" ? policy : undefined,
     MultiValueAnswer: policy === "multivalue" || undefined,
+    ...locationMembers(v),
     HealthCheckId: check === "none" || check === "" ? undefined : check,
   };
 }
@@ -111,6 +114,17 @@ export const editRecord = (zone: Zone, old: Node): Form => ({
   action: w.record.save, text: `${readable(old.text("Name"))} ${old.text("Type")}`,
   fields: [...dataFields(zone, old), ...policyFields(old)],
   run: (v) => replaceRecord(zone, old, { Name: old.text("Name"), Type: old.text("Type"), ...recordOf(zone, old.text("Type"), v) }),
+});
+
+/** Shows what a client at an address would get. In a private zone, all clients are where the zone's first VPC is. */
+export const testRecord = (zone: Zone, record: Node): Form => ({
+  action: w.test.action, text: `${readable(record.text("Name"))} ${record.text("Type")}`,
+  fields: zone.private ? [] : [{ kind: "text", name: "client", label: w.test.client, help: w.test.clientHelp, optional: true }],
+  run: async (v, work) => {
+    const answer = await testAnswer(zone, record, v.text("client"));
+    const values = answer.list("RecordData").map((value) => value.text());
+    work.show(values.length > 0 ? w.test.answer(values) : w.test.empty(answer.text("ResponseCode")));
+  },
 });
 
 const speaksHTTP = (v: Values): boolean => v.text("protocol") !== "TCP";

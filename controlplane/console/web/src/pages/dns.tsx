@@ -1,14 +1,15 @@
 /** The lists of hosted zones and health checks, and a zone's page. */
 import type { VNode } from "preact";
 import { ignoring, type Node } from "../data/api.ts";
-import { get, listChecks, listRecords, listZones, policyOf, post, readable, remove, replaceRecord, targetOf, valuesOf, zoneOf, type Zone } from "../data/dns.ts";
-import { associateVPC, editRecord, newCheck, newRecord, newZone } from "../forms/dns.ts";
+import { get, listChecks, listRecords, listZones, placeOf, policyOf, post, readable, remove, replaceRecord, targetOf, valuesOf, zoneOf, type Zone } from "../data/dns.ts";
+import { associateVPC, editRecord, newCheck, newRecord, newZone, testRecord } from "../forms/dns.ts";
 import { useResource } from "../parts/answer.ts";
 import { Called, Id, Link } from "../parts/cells.tsx";
 import { Head } from "../parts/head.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { Condition } from "../parts/mark.tsx";
 import { ErrorMessage } from "../parts/parts.tsx";
+import { ProblemsOf } from "../parts/problems.tsx";
 import { pageWords } from "../words/pages.ts";
 import { dnsWords as w } from "../words/dns.ts";
 
@@ -52,12 +53,13 @@ function recordRow(zone: Zone, record: Node): Row {
   const name = readable(record.text("Name")), type = record.text("Type"), alias = readable(record.text("AliasTarget", "DNSName"));
   const required = name === zone.name && (type === "NS" || type === "SOA");
   const values = alias === "" ? valuesOf(record) : [w.record.aliasTo(alias)];
-  const policy = [w.record.policies[policyOf(record)], record.text("Weight"), record.text("SetIdentifier")].filter((part) => part !== "").join(", ");
+  const policy = [w.record.policies[policyOf(record)], record.text("Weight"), placeOf(record), record.text("SetIdentifier")].filter((part) => part !== "").join(", ");
   return {
     id: `${name} ${type} ${record.text("SetIdentifier")}`,
     cells: [<Called name={name} id="" />, type, <>{values.map((value) => <div class="id reason">{value}</div>)}</>, record.text("TTL"), policy],
     actions: [
       formAction(w.record.edit, () => editRecord(zone, record)),
+      formAction(w.test.open, () => testRecord(zone, record)),
       ...(required ? [] : [{ name: pageWords.lists.delete, sure: w.record.goes(type, name), run: () => replaceRecord(zone, record) }]),
     ],
   };
@@ -78,6 +80,7 @@ export function ZonePage({ id }: { id: string }): VNode {
   return (
     <>
       <Head title={zone.name}><Id of={zone.id} /></Head>
+      <ProblemsOf subject={zone.id} />
       <p class="quiet">{zone.private ? w.zone.privateHelp : w.zone.servers(found.list("DelegationSet", "NameServers").map((n) => n.text()))}</p>
       <List global title={w.record.title} none={w.record.none} create={[newRecord(zone)]} load={async () => (await listRecords(zone)).map((r) => recordRow(zone, r))}
         columns={[[w.record.name], [w.record.type], [w.record.value, "tall"], [w.record.ttl, "p2"], [w.record.policy, "p2"]]} />

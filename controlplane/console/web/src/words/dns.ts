@@ -23,9 +23,27 @@ export const dnsWords = {
     balancer: "Load balancer", noBalancers: "Create a load balancer first.", other: "Record name", otherHelp: "The full name of a record of the same type.",
     evaluate: "Evaluate the target's health", identifier: "Record ID", identifierHelp: "It distinguishes records with the same name and type.",
     weight: "Weight", check: "Health check", noCheck: "None",
-    policies: { simple: "Simple", weighted: "Weighted", PRIMARY: "Failover: primary", SECONDARY: "Failover: secondary", multivalue: "Multivalue answer" },
+    policies: {
+      simple: "Simple", weighted: "Weighted", PRIMARY: "Failover: primary", SECONDARY: "Failover: secondary", multivalue: "Multivalue answer",
+      geolocation: "Geolocation", geoproximity: "Geoproximity", latency: "Latency",
+    },
     aliasTo: (name: string): string => `Alias to ${name}`,
     goes: (type: string, name: string): string => `The ${type} record of ${name} will be deleted.`,
+  },
+  location: {
+    area: "Clients in", areaHelp: "The smallest area that contains a client answers. This needs geolocation data from the operator.",
+    areas: { country: "A country", default: "All other places" },
+    continents: { AF: "Africa", AN: "Antarctica", AS: "Asia", EU: "Europe", NA: "North America", OC: "Oceania", SA: "South America" },
+    country: "Country code", subdivision: "Subdivision code", subdivisionHelp: "A state or province, such as WA for Washington.",
+    place: "Location of the endpoint", places: { coordinates: "Coordinates", region: "A region", group: "Local Zone group" },
+    region: "Region of the endpoint", regionHelp: "A region of this cloud, of another site, or of AWS.",
+    latitude: "Latitude", longitude: "Longitude",
+    bias: "Bias", biasHelp: "A positive bias attracts clients from farther away.", biased: (bias: number): string => `(bias ${bias})`,
+  },
+  test: {
+    open: "Test", action: "Test record", client: "Client's IP address", clientHelp: "Leave it empty for a client whose location is unknown.",
+    answer: (values: readonly string[]): string => `The answer is ${values.join(", ")}.`,
+    empty: (code: string): string => `The answer has no records (${code}).`,
   },
   check: {
     title: "Health checks", none: "No health checks. Records with a routing policy use them to skip endpoints that are down.",
