@@ -175,6 +175,7 @@ func (a *API) Register(handle func(pattern string, h http.HandlerFunc)) {
 	handle("DELETE /v1/strays/{id}", answer(a.endStray))
 	handle("GET /v1/balancers/findings", answer(a.balancerFindings))
 	handle("GET "+PathClientVPNs, answer(a.clientVPNs))
+	handle("GET "+PathVPNConnections, answer(a.vpnConnections))
 	handle("GET /v1/path", answer(a.path))
 	handle("POST /v1/path", answer(a.live))
 	handle("GET /v1/log", a.log)

@@ -25,6 +25,8 @@ type Path struct {
 	Hosts      map[string]string
 	// NAT are the interfaces of NAT gateways and of a Client VPN endpoint, by their owners' ids.
 	NAT map[string]string
+	// Gateways has the gateway whose router box handles a hop, by the ID of a gateway or a VPN connection.
+	Gateways map[string]string `json:",omitempty"`
 	// Encryption is the state of the tunnels between hosts, if the path crosses one.
 	Encryption string `json:",omitempty"`
 	// Mirrors are the mirror sessions of the path's interfaces.
@@ -38,7 +40,7 @@ type Path struct {
 }
 
 // path answers GET /v1/path?from=A&to=B&protocol=tcp&port=443. A and B are instances by id
-// or Name, network interfaces, or internet gateways; either may be an address too, and B a DNS name.
+// or Name, network interfaces, internet gateways or VPN connections; either may be an address too, and B a DNS name.
 // With ipv6=true, the path is that of IPv6.
 func (a *API) path(r *http.Request) (any, error) {
 	_, out, err := a.walk(r)
@@ -90,6 +92,7 @@ func (a *API) walk(r *http.Request) (store.View, *Path, error) {
 	}
 	out.addTunnelsAndMirrors(v)
 	out.addBGPNotes(v)
+	out.addGateways(v, hops)
 	return v, out, nil
 }
 
@@ -149,7 +152,7 @@ func pathQuery(v store.Reader, r *http.Request) (q reach.Query, err error) {
 		} else if n := store.InterfacesByPublic.First(v, q.Header.Destination.String()); q.Header.Destination.Is4() && n != nil {
 			q.Destination = n.ID
 		}
-		if q.Source, err = gatewayOf(v, q.Destination); err != nil {
+		if q.Source, err = entryOf(v, q); err != nil {
 			return q, err
 		}
 	}
@@ -174,7 +177,7 @@ func pathQuery(v store.Reader, r *http.Request) (q reach.Query, err error) {
 
 // pathEnd resolves the source or destination of a path to its ID.
 func pathEnd(v store.Reader, name string) (string, error) {
-	if strings.HasPrefix(name, "eni-") || strings.HasPrefix(name, "igw-") {
+	if strings.HasPrefix(name, "eni-") || strings.HasPrefix(name, "igw-") || strings.HasPrefix(name, "vpn-") {
 		return name, nil
 	}
 	i, err := find(v, name)

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/aws/ids"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -161,9 +162,16 @@ func requestArrives(m model.Reachability) bool {
 	return m.Found || slices.ContainsFunc(m.Obstacles, func(o model.Obstacle) bool { return o.Return })
 }
 
+// reachesGateway reports whether the request is routed to a gateway with a router box. A probe cannot observe that box.
+func reachesGateway(m model.Reachability) bool {
+	return slices.ContainsFunc(m.Forward, func(h model.Hop) bool {
+		return h.Kind == model.HopRouteTable && ids.Valid(ids.VPNGateway, h.Route.Target)
+	})
+}
+
 func verdict(m model.Reachability, s seen) (Verdict, string) {
 	translated := slices.ContainsFunc(m.Forward, func(h model.Hop) bool { return h.Kind == model.HopNAT })
-	routed := len(requestRouters(m)) > 0 || (s.next != nil && !s.next.destiny)
+	routed := len(requestRouters(m)) > 0 || (s.next != nil && !s.next.destiny) || reachesGateway(m)
 	switch {
 	case s.did.Unsent != "":
 		return VerdictDropped, s.did.Unsent

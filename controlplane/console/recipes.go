@@ -39,6 +39,8 @@ func (c *Console) allRecipes() map[string]recipeFunc {
 		"internet-gateway": fromJSON(recipe.CreateInternetGateway),
 		"nat-gateway":      fromJSON(recipe.CreateNATGateway),
 		"vpn":              fromJSON(recipe.CreateVPN),
+		"vpn-link":         fromJSON(recipe.CreateLink),
+		"vpn-unlink":       fromJSON(recipe.DeleteLinkByID),
 	}
 }
 

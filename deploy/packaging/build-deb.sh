@@ -70,7 +70,7 @@ Priority: optional
 Homepage: https://github.com/micacloud/mica
 Depends: qemu-system-x86, qemu-utils, libvirt-daemon-system, libvirt-daemon-driver-qemu, libvirt-clients, iproute2, iptables, ebtables, arptables, ipset, conntrack, kmod, util-linux
 Recommends: haproxy, ovmf, swtpm, swtpm-tools, smartmontools, mmdebstrap, fdisk, mtools, e2fsprogs, openssh-client, ca-certificates
-Suggests: awscli, bird2, guestfish, mica-test-guest-$arch, nfs-ganesha, nfs-ganesha-vfs, openvpn
+Suggests: awscli, bird2, charon-systemd, guestfish, libstrongswan-standard-plugins, mica-test-guest-$arch, nfs-ganesha, nfs-ganesha-vfs, openvpn
 Description: private cloud with the EC2 API
  Mica implements the EC2 API and runs instances as QEMU/KVM virtual machines on
  your own Linux hosts. It provides VPCs, security groups and a metadata service

@@ -254,6 +254,7 @@ func (a *Agent) sendHello(ctx context.Context, l *link) (first *agentpb.ToAgent,
 	if c.Kernel == nil || clientvpn.Installed() {
 		hello.Features = append(hello.Features, "client-vpn")
 	}
+	hello.Features = append(hello.Features, routerBoxFeatures(c.Kernel == nil)...)
 	if c.Images != nil {
 		hello.Features = append(hello.Features, "backups", "bucket-backups", "held-disks", "pools", "resumable-replicas", "sites", "tpm-transfer")
 	}

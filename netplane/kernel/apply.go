@@ -60,7 +60,7 @@ func (k *Kernel) applyAll(ctx context.Context, d plan.Desired) error {
 				errs = append(errs, fmt.Errorf("%s: %w", n.Name, err))
 			}
 		}
-		rest = append(rest, k.applyHostLinks(ctx, d.Host), k.applyPeerings(d), k.applyServiceNamespaces(ctx, d))
+		rest = append(rest, k.applyHostLinks(ctx, d.Host), k.applyPeerings(d), k.applyServiceNamespaces(ctx, d), k.applyBoxes(ctx, d))
 	}
 
 	err := errors.Join(append(rest, k.removeOrphans(d))...)
@@ -217,7 +217,8 @@ func (k *Kernel) removeOrphans(d plan.Desired) error {
 	var errs []error
 	for _, name := range names {
 		wanted := slices.ContainsFunc(d.Namespaces, func(n plan.Namespace) bool { return n.Name == name }) ||
-			slices.ContainsFunc(d.Services, func(b plan.ServiceNamespace) bool { return b.Name == name })
+			slices.ContainsFunc(d.Services, func(b plan.ServiceNamespace) bool { return b.Name == name }) ||
+			slices.Contains(d.BoxNamespaceNames(), name)
 		if wanted || slices.Contains(d.Keep, name) {
 			continue
 		}

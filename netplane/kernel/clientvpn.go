@@ -20,12 +20,17 @@ func (k *Kernel) connectVPNToHost(b plan.ServiceNamespace) error {
 	if b.VPN == nil {
 		return nil
 	}
+	return k.connectToHost(b.VPN.HostLink)
+}
 
+// connectToHost creates one of the host's planned links, with the host's routes through it. The namespace at its other
+// end must exist.
+func (k *Kernel) connectToHost(link plan.Link) error {
 	host := k.desired.Host
-	if err := k.applyVeth(host, plan.Namespace{Name: b.Name}); err != nil {
+	if err := k.applyVeth(host, plan.Namespace{Name: link.PeerIn}); err != nil {
 		return err
 	}
-	host.Links = []plan.Link{b.VPN.HostLink}
+	host.Links = []plan.Link{link}
 	return k.applyHostRoutes(host)
 }
 

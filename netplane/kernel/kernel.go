@@ -74,7 +74,8 @@ type Kernel struct {
 	// By interface ID: the services (NAT gateways, load balancers, endpoints) whose namespaces were configured
 	// completely.
 	appliedServices map[string]bool
-	lan             lanState // the cached state of the interfaces that attach guests directly to a physical LAN
+	appliedBoxes    map[string]bool // by gateway ID: the router boxes whose namespaces were configured completely
+	lan             lanState        // the cached state of the interfaces that attach guests directly to a physical LAN
 
 	// By namespace and device index: the bandwidth-limiting devices to which a tap is known to redirect.
 	redirects       map[string]string
@@ -114,7 +115,7 @@ func New(cfg Config) (*Kernel, error) {
 	k := &Kernel{
 		cfg: cfg, log: cmp.Or(cfg.Logger, slog.Default()),
 		applied: map[string]plan.Namespace{}, tables: map[string]*tableState{}, redirects: map[string]string{}, pendingRevocations: map[string]map[netip.Addr]bool{}, appliedServices: map[string]bool{},
-		vpcModels: map[string]plan.VPC{}, paused: map[string][]pausedFlow{},
+		vpcModels: map[string]plan.VPC{}, paused: map[string][]pausedFlow{}, appliedBoxes: map[string]bool{},
 	}
 	k.loadRemovedRules()
 

@@ -18,7 +18,7 @@ import (
 
 // ownLinkName matches the names of the links (network devices) that Mica creates in a VPC's namespace. Other devices
 // are never touched, because the kernel may put devices such as tunl0 into every namespace.
-var ownLinkName = regexp.MustCompile(`^(gw|probe|(br|vx|px|pl|up|dn|mi|ms)-[0-9a-f]{11}|[a-z0-9-]{1,5}t[0-9a-f]{9})$`)
+var ownLinkName = regexp.MustCompile(`^(gw|probe|(br|vx|px|pl|up|dn|mi|ms|lg|tu)-[0-9a-f]{11}|[a-z0-9-]{1,5}t[0-9a-f]{9})$`)
 
 // peeringLinkName matches the names of the veths (virtual cables) that connect two VPCs in a VPC peering.
 var peeringLinkName = regexp.MustCompile(`^px-[0-9a-f]{11}$`)

@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"slices"
 
+	"golang.org/x/sys/unix"
+
 	"github.com/micacloud/mica/netplane/kernel/netns"
 	"github.com/micacloud/mica/netplane/plan"
 )
@@ -20,10 +22,21 @@ func (k *Kernel) InServiceNamespace(eniID string, fn func() error) error {
 	return netns.In(plan.ServiceNamespaceName(k.cfg.Prefix, eniID), fn)
 }
 
-// ownNamespaces returns the names of the namespaces that Mica has created for VPCs and for services such as NAT
-// gateways.
+// ownNamespaces returns the names of the namespaces that Mica has created for VPCs, for services such as NAT gateways,
+// and for router boxes and their tunnels.
 func (k *Kernel) ownNamespaces() ([]string, error) {
-	form := regexp.MustCompile(`^` + regexp.QuoteMeta(k.cfg.Prefix) + `-(vpc|eni)-[0-9a-f]{8,17}$`)
+	form := regexp.MustCompile(`^` + regexp.QuoteMeta(k.cfg.Prefix) + `-((vpc|eni|vgw|tgw)-[0-9a-f]{8,17}|vpn-[0-9a-f]{8,17}-[12])$`)
 	names, err := netns.Names()
 	return slices.DeleteFunc(names, func(name string) bool { return !form.MatchString(name) }), err
+}
+
+// worksInScratchNamespace reports whether fn succeeds in a new network namespace, which disappears afterwards.
+func worksInScratchNamespace(fn func() error) bool {
+	err := netns.OnThread(func() error {
+		if err := unix.Unshare(unix.CLONE_NEWNET); err != nil {
+			return err
+		}
+		return fn()
+	})
+	return err == nil
 }

@@ -88,13 +88,8 @@ func (k *Kernel) applyServiceNetwork(b plan.ServiceNamespace, vpc plan.Namespace
 		return nil
 	}
 
-	if !serviceConnected(b) {
-		if err := k.connectService(b); err != nil {
-			return err
-		}
-		if err := netns.In(b.VPCNamespace, func() error { return k.applyLinks(vpc) }); err != nil {
-			return err
-		}
+	if err := k.connectToVPC(b.Name, b.Link, vpc, b.Port); err != nil {
+		return err
 	}
 
 	return netns.In(b.Name, func() error {
@@ -121,37 +116,47 @@ func (k *Kernel) applyServiceNetwork(b plan.ServiceNamespace, vpc plan.Namespace
 	})
 }
 
-// serviceConnected reports whether the veth pair between a service's namespace and its VPC exists.
-func serviceConnected(b plan.ServiceNamespace) bool {
-	var index int
-	err := netns.In(b.VPCNamespace, func() error {
-		link, err := netlink.LinkByName(b.Port)
-		if err == nil {
-			index = link.Attrs().Index
-		}
-		return err
-	})
-	return err == nil && hasVethPeer(b.Name, b.Link.Name, index)
-}
+// connectToVPC makes sure that a veth pair connects link, a device in a namespace, to a port of a VPC's bridge.
+func (k *Kernel) connectToVPC(namespace string, link plan.Link, vpc plan.Namespace, port string) error {
+	if isConnected(namespace, link, vpc, port) {
+		return nil
+	}
 
-// connectService creates the veth pair between a service's namespace and its VPC, replacing any old one.
-func (k *Kernel) connectService(b plan.ServiceNamespace) error {
-	box, err := netns.Open(b.Name)
+	box, err := netns.Open(namespace)
 	if err != nil {
 		return err
 	}
 	defer box.Close()
-	return netns.In(b.VPCNamespace, func() error {
-		if link, err := netlink.LinkByName(b.Port); err == nil {
-			if err := k.runStep("delete link "+b.Port+in(b.VPCNamespace), func() error { return netlink.LinkDel(link) }); err != nil {
+
+	return netns.In(vpc.Name, func() error {
+		if old, err := netlink.LinkByName(port); err == nil {
+			if err := k.runStep("delete link "+port+in(vpc.Name), func() error { return netlink.LinkDel(old) }); err != nil {
 				return err
 			}
 		}
-		return k.runStep("create link "+b.Port+in(b.VPCNamespace)+" to "+b.Name, func() error {
+
+		err := k.runStep("create link "+port+in(vpc.Name)+" to "+namespace, func() error {
 			return netlink.LinkAdd(&netlink.Veth{
-				LinkAttrs: netlink.LinkAttrs{Name: b.Port, MTU: b.MTU, TxQLen: -1},
-				PeerName:  b.Link.Name, PeerHardwareAddr: b.Link.MAC, PeerNamespace: netlink.NsFd(box.Fd()),
+				LinkAttrs: netlink.LinkAttrs{Name: port, MTU: link.MTU, TxQLen: -1},
+				PeerName:  link.Name, PeerHardwareAddr: link.MAC, PeerNamespace: netlink.NsFd(box.Fd()),
 			})
 		})
+		if err != nil {
+			return err
+		}
+		return k.applyLinks(vpc)
 	})
+}
+
+// isConnected reports whether the veth pair of connectToVPC exists.
+func isConnected(namespace string, link plan.Link, vpc plan.Namespace, port string) bool {
+	var index int
+	err := netns.In(vpc.Name, func() error {
+		outer, err := netlink.LinkByName(port)
+		if err == nil {
+			index = outer.Attrs().Index
+		}
+		return err
+	})
+	return err == nil && hasVethPeer(namespace, link.Name, index)
 }

@@ -132,7 +132,7 @@ func (k *Kernel) applyRoutingRules(n plan.Namespace) error {
 			continue
 		}
 
-		p := plan.RoutingRule{Link: r.IifName, Table: r.Table}
+		p := plan.RoutingRule{Link: r.IifName, Table: r.Table, Mark: int(r.Mark)}
 		if r.Family == unix.AF_INET6 {
 			p.Family = plan.IPv6
 		}
@@ -153,6 +153,7 @@ func (k *Kernel) applyRoutingRules(n plan.Namespace) error {
 		err := k.runStep("add "+p.String()+in(n.Name), func() error {
 			r := netlink.NewRule()
 			r.Family, r.IifName, r.Table, r.Priority = addressFamily(p.Family), p.Link, p.Table, policyPriority
+			r.Mark = uint32(p.Mark)
 			return netlink.RuleAdd(r)
 		})
 		if err != nil {

@@ -69,6 +69,12 @@ func (k *Kernel) publicAddressOwners() addressOwners {
 			out[route.To] = k.desired.Namespaces[at].VPC.Account
 		}
 	}
+
+	for _, box := range k.desired.Boxes {
+		for _, t := range box.Tunnels {
+			out[t.Outside] = box.Account
+		}
+	}
 	return out
 }
 

@@ -248,10 +248,7 @@ func (k *Kernel) deleteFDBEntry(index int, tunnel string, f plan.FDBEntry, names
 // kernel module u32. It tests that once, in a temporary network namespace. If the result is false, the caller must set
 // plan.Host.NoVNIMatch, so that the plan has no such rules.
 var CanMatchVNI = sync.OnceValue(func() bool {
-	return netns.OnThread(func() error {
-		if err := unix.Unshare(unix.CLONE_NEWNET); err != nil {
-			return err
-		}
+	return worksInScratchNamespace(func() error {
 		return exec.Command("iptables", "-A", "INPUT", "-p", "udp", "-m", "u32", "--u32", "0>>22&0x3C@12>>8=1", "-j", "DROP").Run()
-	}) == nil
+	})
 })

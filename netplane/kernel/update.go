@@ -54,6 +54,9 @@ func (k *Kernel) Update(ctx context.Context, d plan.Desired) error {
 		rest = append(rest, k.applyPeerings(d))
 		rest = append(rest, k.applyServiceNamespaces(ctx, d))
 	}
+	if whole || !reflect.DeepEqual(before.Boxes, d.Boxes) {
+		rest = append(rest, k.applyBoxes(ctx, d))
+	}
 
 	rest = append(rest, k.removeHostTaps(before, d))
 	if !slices.Equal(objectNames(before), objectNames(d)) {
@@ -90,7 +93,7 @@ func (k *Kernel) updateNamespaces(ctx context.Context, before plan.HostNamespace
 // objectNames returns the names of the namespaces, and of the host's devices, that the plan wants to exist. The guests'
 // tap devices are not included. If the list changes, removeOrphans may have something to delete.
 func objectNames(d plan.Desired) []string {
-	names := slices.Concat(d.Keep, d.Host.KeepLinks, d.MirrorNamespaces())
+	names := slices.Concat(d.Keep, d.Host.KeepLinks, d.MirrorNamespaces(), d.BoxNamespaceNames())
 	for _, n := range d.Namespaces {
 		names = append(names, n.Name)
 	}

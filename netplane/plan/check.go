@@ -60,9 +60,11 @@ func (n *namespaceBuilder) checkSubnet(s Subnet, local claims) error {
 	switch {
 	case !isID(s.ID):
 		return fmt.Errorf("invalid subnet ID %q", s.ID)
-	case !s.CIDR.IsValid() || !s.CIDR.Addr().Is4() || s.CIDR.Bits() < 16 || s.CIDR.Bits() > 28:
+	case s.Gateway && (!linkLocal.Contains(s.CIDR.Addr()) || s.CIDR.Bits() != 30):
+		return fmt.Errorf("%s: invalid CIDR %v: expected a link-local /30", s.ID, s.CIDR)
+	case !s.CIDR.IsValid() || !s.CIDR.Addr().Is4() || s.CIDR.Bits() < 16 || (s.CIDR.Bits() > 28 && !s.Gateway):
 		return fmt.Errorf("%s: invalid CIDR %v: expected IPv4 from /16 to /28", s.ID, s.CIDR)
-	case !n.vpc.contains(s.CIDR.Addr()) && !s.ipv6Only():
+	case !n.vpc.contains(s.CIDR.Addr()) && !linkLocal.Contains(s.CIDR.Addr()):
 		return fmt.Errorf("%s: %s is outside of the VPC", s.ID, s.CIDR)
 	case !s.CIDR.Contains(s.Router):
 		return fmt.Errorf("%s: the router %s is outside of %s", s.ID, s.Router, s.CIDR)

@@ -160,9 +160,11 @@ func vpnLinks(prefix string, v VPC) (names []string) {
 	return names
 }
 
-// LeadsToVPNServer reports whether a link of the host leads to a VPN server instead of a VPC. A server's namespace is
-// named after its network interface (eni-...), and a VPC's is not.
-func (l Link) LeadsToVPNServer() bool { return strings.Contains(l.PeerIn, "-eni-") }
+// LeadsToVPNServer reports whether a link of the host leads to a Client VPN server or a VPN tunnel instead of a VPC.
+// Their namespaces are named after a network interface (eni-...) or a connection (vpn-...), and a VPC's is not.
+func (l Link) LeadsToVPNServer() bool {
+	return strings.Contains(l.PeerIn, "-eni-") || strings.Contains(l.PeerIn, "-vpn-")
+}
 
 // write prints the devices, addresses, routes and neighbour entries of x, the server's namespace, for the plan's text
 // form.

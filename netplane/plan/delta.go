@@ -147,6 +147,7 @@ func (v VPC) group(id string) Group {
 func CanApplyDelta(before, after Desired) bool {
 	return len(before.Keep)+len(after.Keep) == 0 && slices.Equal(before.Warnings, after.Warnings) &&
 		reflect.DeepEqual(before.Services, after.Services) && reflect.DeepEqual(before.Peers, after.Peers) &&
+		reflect.DeepEqual(before.Boxes, after.Boxes) &&
 		reflect.DeepEqual(before.Host.Tables, after.Host.Tables) && reflect.DeepEqual(before.Host.Jumps, after.Host.Jumps) &&
 		slices.EqualFunc(before.Namespaces, after.Namespaces, func(a, b Namespace) bool {
 			return a.Name == b.Name && a.VPC.sameSharedSettings(b.VPC) &&

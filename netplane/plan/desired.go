@@ -12,6 +12,7 @@ type Desired struct {
 	Namespaces []Namespace // one for each VPC, sorted by name
 	Host       HostNamespace
 	Services   []ServiceNamespace // the namespaces of NAT gateways, load balancers and VPC endpoints
+	Boxes      []BoxNamespace     // the namespaces of router boxes, sorted by name
 	Peers      []PeerLink         // the links between the namespaces of peered VPCs
 	// Keep names the namespaces that must be left unchanged, because their VPC's input was invalid. Bad input must not
 	// take a running network down.
@@ -148,6 +149,7 @@ type RoutingRule struct {
 	Link   string
 	Table  int
 	Family Family
+	Mark   int // if it is not 0, the rule applies only to packets with this firewall mark
 }
 
 // Neighbour is a permanent entry of the neighbour (ARP) table. With it, the kernel never has to ask for the MAC of IP.

@@ -61,7 +61,8 @@ type Host struct {
 	// enough to check such a subnet's inbound network ACL before they send it a packet. The receiving host can then
 	// skip that check.
 	ACLsAtSource bool
-	VPCs         []VPC // the VPCs that the host takes part in
+	VPCs         []VPC       // the VPCs that the host takes part in
+	RouterBoxes  []RouterBox // the gateways that this host runs
 }
 
 // VPC is the part of a VPC that this host needs to know.
@@ -105,6 +106,8 @@ type Subnet struct {
 	// VNI is the VXLAN network identifier that the subnet has on all hosts. It is 0 if the subnet exists only on this
 	// host.
 	VNI int
+	// Gateway marks the link-local subnet that holds only the leg of a virtual private gateway (see RouterBox).
+	Gateway bool
 }
 
 // Interface is one network interface (ENI) on this host.

@@ -27,7 +27,8 @@ type MeteredPeer struct {
 // meter returns the VPC's Meter.
 func (n *namespaceBuilder) meter() Meter {
 	m := Meter{Zones: map[string][]string{}}
-	for _, s := range n.vpc.Subnets {
+	subnets := filtered(n.vpc.Subnets, Subnet.isInZone)
+	for _, s := range subnets {
 		m.Zones[s.Zone] = append(m.Zones[s.Zone], BridgeName(s.ID))
 	}
 	for _, i := range n.unchecked() {
@@ -41,10 +42,10 @@ func (n *namespaceBuilder) meter() Meter {
 		if peer < 0 {
 			continue
 		}
-		for _, s := range n.host.VPCs[peer].Subnets {
+		for _, s := range filtered(n.host.VPCs[peer].Subnets, Subnet.isInZone) {
 			for _, block := range []netip.Prefix{s.CIDR, s.CIDR6} {
 				// If all local subnets are in the peer subnet's zone, no traffic to it crosses zones.
-				if block.IsValid() && len(m.Zones[s.Zone]) < len(n.vpc.Subnets) {
+				if block.IsValid() && len(m.Zones[s.Zone]) < len(subnets) {
 					m.Peers = append(m.Peers, MeteredPeer{PeeringName(p.ID), s.Zone, block.Masked()})
 				}
 			}
@@ -56,6 +57,9 @@ func (n *namespaceBuilder) meter() Meter {
 	})
 	return m
 }
+
+// isInZone reports whether the subnet belongs to an availability zone. A virtual private gateway serves all zones.
+func (s Subnet) isInZone() bool { return !s.Gateway }
 
 // write prints the meter as a line of the plan's text, unless it has nothing to count.
 func (m Meter) write(b *strings.Builder) {

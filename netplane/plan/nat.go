@@ -136,9 +136,7 @@ func udpTable(targets map[uint16][]netip.AddrPort) Table {
 	}}
 }
 
-// serviceSysctls returns the kernel settings of a ServiceNamespace. ICMP redirects are off, because the namespace
-// forwards packets out of the device on which they arrived, which would normally cause one. So are reverse path
-// filtering, source routing, ARP replies and IPv6.
+// serviceSysctls returns the kernel settings of a ServiceNamespace.
 func serviceSysctls(i Interface) []Sysctl {
 	// With tcp_loose, the kernel also tracks a TCP connection that it first sees in the middle. NAT gateways and VPN
 	// servers need that in order to answer such a segment with a reset. The other services are the segment's
@@ -148,8 +146,17 @@ func serviceSysctls(i Interface) []Sysctl {
 		loose = "1"
 	}
 
+	return slices.Concat(
+		[]Sysctl{{Path: "net/ipv4/ip_forward", Value: "1"}},
+		isolationSysctls(),
+		[]Sysctl{{Path: "net/netfilter/nf_conntrack_tcp_loose", Value: loose}})
+}
+
+// isolationSysctls returns the settings that leave all decisions about packets to the plan's routes and firewall. ICMP
+// redirects are off, because a service may forward packets out of the device on which they arrived, which would normally
+// cause one. So are reverse path filtering, source routing, ARP replies and IPv6.
+func isolationSysctls() []Sysctl {
 	return []Sysctl{
-		{Path: "net/ipv4/ip_forward", Value: "1"},
 		{Path: "net/ipv4/conf/all/rp_filter", Value: "0"},
 		{Path: "net/ipv4/conf/default/rp_filter", Value: "0"},
 		{Path: "net/ipv4/conf/all/send_redirects", Value: "0"},
@@ -160,6 +167,5 @@ func serviceSysctls(i Interface) []Sysctl {
 		{Path: "net/ipv4/conf/all/arp_ignore", Value: "8"},
 		{Path: "net/ipv6/conf/all/disable_ipv6", Value: "1", Optional: true},
 		{Path: "net/ipv6/conf/default/disable_ipv6", Value: "1", Optional: true},
-		{Path: "net/netfilter/nf_conntrack_tcp_loose", Value: loose},
 	}
 }

@@ -76,6 +76,7 @@ func Build(h Host) (Desired, error) {
 	}
 
 	h.MTU, h.TunnelPort = cmp.Or(h.MTU, 1500), cmp.Or(h.TunnelPort, TunnelPort)
+	h.VPCs = h.vpcsWithLegs()
 	d := Desired{Prefix: h.Prefix, Host: newHostNamespace(h)}
 
 	interfaces := 0
@@ -127,6 +128,7 @@ func Build(h Host) (Desired, error) {
 
 	d.Peers = peerLinks(h, d.Namespaces)
 	completeBalancerNodes(&d)
+	addRouterBoxes(h, &d, seen)
 	for _, m := range members {
 		h.ClusterAddresses = append(h.ClusterAddresses, m.Host)
 	}

@@ -81,7 +81,7 @@ func TestGolden(t *testing.T) {
 	beside.ClusterAddresses = []netip.Addr{addr("192.168.7.1"), addr("192.168.7.2"), addr("192.168.7.3"), addr("192.168.8.1")}
 	beside.NoVNIMatch = true
 	for name, h := range map[string]plan.Host{
-		"beside": beside, "dual-stack": dualJoined(), "client-vpn": withClientVPN(),
+		"beside": beside, "dual-stack": dualJoined(), "client-vpn": withClientVPN(), "router-box": withRouterBox(),
 		"ipv6-routed": outsideShop(plan.Mode6Routed), "ipv6-lan": outsideShop(plan.Mode6LAN),
 		"empty": {}, "shop": shop(), "joined": joined(), "joined-empty": {Underlay: addr("192.168.7.1")}, "no-source-check": router, "no-gateway": private, "broken": broken,
 		"other-prefix": {Prefix: "lab-seven", PublicPool: prefix("100.127.1.0/24"), VPCs: shopWithoutPublic()},

@@ -93,12 +93,12 @@ func (v VPC) nextHop(eni string) (ip netip.Addr, subnet string, ok bool) {
 
 	for _, i := range v.Interfaces {
 		if i.ID == eni {
-			return via(i.PrivateIP, i.MAC), i.SubnetID, !i.SourceDestCheck && !linkLocal.Contains(i.PrivateIP)
+			return via(i.PrivateIP, i.MAC), i.SubnetID, !i.SourceDestCheck && !v.isIPv6Only(i.PrivateIP, i.SubnetID)
 		}
 	}
 	for _, r := range v.Remotes {
 		if r.ID == eni {
-			return via(r.PrivateIP, r.MAC), r.SubnetID, !linkLocal.Contains(r.PrivateIP)
+			return via(r.PrivateIP, r.MAC), r.SubnetID, !v.isIPv6Only(r.PrivateIP, r.SubnetID)
 		}
 	}
 	return netip.Addr{}, "", false
@@ -136,7 +136,7 @@ func (n *namespaceBuilder) buildRoutes() {
 	realms := n.realms()
 	for _, s := range n.vpc.Subnets {
 		table := RouteTable(s.ID)
-		n.out.RoutingRules = append(n.out.RoutingRules, RoutingRule{BridgeName(s.ID), table, n.family})
+		n.out.RoutingRules = append(n.out.RoutingRules, RoutingRule{Link: BridgeName(s.ID), Table: table, Family: n.family})
 
 		routes := map[netip.Prefix]Route{}
 		add := func(r Route) {

@@ -17,6 +17,9 @@ func (d Desired) String() string {
 	for _, x := range d.Services {
 		x.write(&b)
 	}
+	for _, x := range d.Boxes {
+		x.write(&b)
+	}
 	for _, p := range d.Peers {
 		fmt.Fprintln(&b, p)
 	}
@@ -115,6 +118,9 @@ func (g *Guard6) write(b *strings.Builder) {
 // String returns the rule in the terms of `ip rule`.
 func (r RoutingRule) String() string {
 	s := fmt.Sprintf("rule iif %s lookup %d", r.Link, r.Table)
+	if r.Mark != 0 {
+		s += fmt.Sprintf(" for fwmark %#x", r.Mark)
+	}
 	if r.Family == IPv6 {
 		s += " (IPv6)"
 	}

@@ -274,7 +274,7 @@ func (x NATStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use NATStatus_State.Descriptor instead.
 func (NATStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{103, 0}
+	return file_agent_proto_rawDescGZIP(), []int{104, 0}
 }
 
 // ATTACHED: the running guest has the device, and its link is up.
@@ -322,7 +322,7 @@ func (x AttachmentStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AttachmentStatus_State.Descriptor instead.
 func (AttachmentStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105, 0}
+	return file_agent_proto_rawDescGZIP(), []int{106, 0}
 }
 
 type VolumeStatus_State int32
@@ -371,7 +371,7 @@ func (x VolumeStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use VolumeStatus_State.Descriptor instead.
 func (VolumeStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{108, 0}
+	return file_agent_proto_rawDescGZIP(), []int{109, 0}
 }
 
 // GONE: the snapshot was deleted, and its data is completely removed from the repository.
@@ -424,7 +424,7 @@ func (x SnapshotStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use SnapshotStatus_State.Descriptor instead.
 func (SnapshotStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{109, 0}
+	return file_agent_proto_rawDescGZIP(), []int{110, 0}
 }
 
 type ReadFiles_Want int32
@@ -473,7 +473,7 @@ func (x ReadFiles_Want) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use ReadFiles_Want.Descriptor instead.
 func (ReadFiles_Want) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{111, 0}
+	return file_agent_proto_rawDescGZIP(), []int{112, 0}
 }
 
 type Measurements struct {
@@ -2138,6 +2138,7 @@ type Item struct {
 	//	*Item_Template
 	//	*Item_IncomingReplica
 	//	*Item_HeldDisk
+	//	*Item_RouterBox
 	Value isItem_Value `protobuf_oneof:"value"`
 	// The host sets kept on items that it retains although no server assigns them any more: a running guest, and the items
 	// that the guest needs.
@@ -2370,6 +2371,15 @@ func (x *Item) GetHeldDisk() *HeldDisk {
 	return nil
 }
 
+func (x *Item) GetRouterBox() *RouterBox {
+	if x != nil {
+		if x, ok := x.Value.(*Item_RouterBox); ok {
+			return x.RouterBox
+		}
+	}
+	return nil
+}
+
 func (x *Item) GetKept() bool {
 	if x != nil {
 		return x.Kept
@@ -2461,6 +2471,10 @@ type Item_HeldDisk struct {
 	HeldDisk *HeldDisk `protobuf:"bytes,2600,opt,name=held_disk,json=heldDisk,proto3,oneof"` // held/<snapshot>
 }
 
+type Item_RouterBox struct {
+	RouterBox *RouterBox `protobuf:"bytes,2700,opt,name=router_box,json=routerBox,proto3,oneof"`
+}
+
 func (*Item_Boot) isItem_Value() {}
 
 func (*Item_Volume) isItem_Value() {}
@@ -2500,6 +2514,8 @@ func (*Item_Template) isItem_Value() {}
 func (*Item_IncomingReplica) isItem_Value() {}
 
 func (*Item_HeldDisk) isItem_Value() {}
+
+func (*Item_RouterBox) isItem_Value() {}
 
 // Boot is one run of an instance on one host, identified by its epoch. It tells this host to run the guest or to end it.
 type Boot struct {
@@ -4716,6 +4732,7 @@ type NodeStatus struct {
 	Failure       string                        `protobuf:"bytes,2,opt,name=failure,proto3" json:"failure,omitempty"`                                                                           // why the node does not run as configured
 	Targets       map[string]*NodeStatus_Health `protobuf:"bytes,3,rep,name=targets,proto3" json:"targets,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // by Target.id
 	Silent        []string                      `protobuf:"bytes,4,rep,name=silent,proto3" json:"silent,omitempty"`                                                                             // peers that have stopped answering
+	Tunnels       []*VPNTunnelStatus            `protobuf:"bytes,2700,rep,name=tunnels,proto3" json:"tunnels,omitempty"`                                                                        // of a router box
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4774,6 +4791,13 @@ func (x *NodeStatus) GetTargets() map[string]*NodeStatus_Health {
 func (x *NodeStatus) GetSilent() []string {
 	if x != nil {
 		return x.Silent
+	}
+	return nil
+}
+
+func (x *NodeStatus) GetTunnels() []*VPNTunnelStatus {
+	if x != nil {
+		return x.Tunnels
 	}
 	return nil
 }
@@ -7682,8 +7706,9 @@ type VPC struct {
 	Names           []*Name                `protobuf:"bytes,8,rep,name=names,proto3" json:"names,omitempty"`   // private names of the VPC's interfaces
 	Flat            bool                   `protobuf:"varint,110,opt,name=flat,proto3" json:"flat,omitempty"`  // the names are sent in Neighbour items instead
 	Acls            []*ACL                 `protobuf:"bytes,20,rep,name=acls,proto3" json:"acls,omitempty"`
-	Peerings        []*Peering             `protobuf:"bytes,21,rep,name=peerings,proto3" json:"peerings,omitempty"`       // only active peering connections
-	Forwarders      []*Forwarder           `protobuf:"bytes,1080,rep,name=forwarders,proto3" json:"forwarders,omitempty"` // on all hosts, sorted by id
+	Peerings        []*Peering             `protobuf:"bytes,21,rep,name=peerings,proto3" json:"peerings,omitempty"`                                  // only active peering connections
+	Forwarders      []*Forwarder           `protobuf:"bytes,1080,rep,name=forwarders,proto3" json:"forwarders,omitempty"`                            // on all hosts, sorted by id
+	GatewaySubnet   *GatewaySubnet         `protobuf:"bytes,2700,opt,name=gateway_subnet,json=gatewaySubnet,proto3" json:"gateway_subnet,omitempty"` // missing unless a virtual private gateway of the VPC has a router box
 	Dhcp            *DHCPOptions           `protobuf:"bytes,30,opt,name=dhcp,proto3" json:"dhcp,omitempty"`
 	PublicDomain    string                 `protobuf:"bytes,31,opt,name=public_domain,json=publicDomain,proto3" json:"public_domain,omitempty"` // of public names, such as eu-central-1.compute.amazonaws.com
 	// zones are the hosted zones that the VPC's resolver serves. Only hosts with the feature "hosted-zones" get their
@@ -7811,6 +7836,13 @@ func (x *VPC) GetPeerings() []*Peering {
 func (x *VPC) GetForwarders() []*Forwarder {
 	if x != nil {
 		return x.Forwarders
+	}
+	return nil
+}
+
+func (x *VPC) GetGatewaySubnet() *GatewaySubnet {
+	if x != nil {
+		return x.GatewaySubnet
 	}
 	return nil
 }
@@ -8870,6 +8902,60 @@ func (x *Route) GetTarget() string {
 	return ""
 }
 
+// GatewaySubnet is a link-local subnet that the API does not show. Its only interface is the leg of the VPC's virtual
+// private gateway. An agent without the feature "router-boxes" ignores it, so the routes to that leg drop their packets.
+type GatewaySubnet struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Subnet        *Subnet                `protobuf:"bytes,1,opt,name=subnet,proto3" json:"subnet,omitempty"`
+	Leg           *Remote                `protobuf:"bytes,2,opt,name=leg,proto3" json:"leg,omitempty"` // missing while the box's host has no underlay address
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *GatewaySubnet) Reset() {
+	*x = GatewaySubnet{}
+	mi := &file_agent_proto_msgTypes[89]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *GatewaySubnet) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*GatewaySubnet) ProtoMessage() {}
+
+func (x *GatewaySubnet) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[89]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use GatewaySubnet.ProtoReflect.Descriptor instead.
+func (*GatewaySubnet) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{89}
+}
+
+func (x *GatewaySubnet) GetSubnet() *Subnet {
+	if x != nil {
+		return x.Subnet
+	}
+	return nil
+}
+
+func (x *GatewaySubnet) GetLeg() *Remote {
+	if x != nil {
+		return x.Leg
+	}
+	return nil
+}
+
 // Members lists the addresses of the cluster's hosts and servers. Guests are blocked from reaching them. A guest's traffic
 // is translated to its host's address, so some members would mistake the guest for the host.
 type Members struct {
@@ -8882,7 +8968,7 @@ type Members struct {
 
 func (x *Members) Reset() {
 	*x = Members{}
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8894,7 +8980,7 @@ func (x *Members) String() string {
 func (*Members) ProtoMessage() {}
 
 func (x *Members) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8907,7 +8993,7 @@ func (x *Members) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Members.ProtoReflect.Descriptor instead.
 func (*Members) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{89}
+	return file_agent_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *Members) GetAddresses() []string {
@@ -8945,7 +9031,7 @@ type Remote struct {
 
 func (x *Remote) Reset() {
 	*x = Remote{}
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8957,7 +9043,7 @@ func (x *Remote) String() string {
 func (*Remote) ProtoMessage() {}
 
 func (x *Remote) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8970,7 +9056,7 @@ func (x *Remote) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Remote.ProtoReflect.Descriptor instead.
 func (*Remote) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{90}
+	return file_agent_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *Remote) GetId() string {
@@ -9074,7 +9160,7 @@ type Group struct {
 
 func (x *Group) Reset() {
 	*x = Group{}
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9086,7 +9172,7 @@ func (x *Group) String() string {
 func (*Group) ProtoMessage() {}
 
 func (x *Group) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9099,7 +9185,7 @@ func (x *Group) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Group.ProtoReflect.Descriptor instead.
 func (*Group) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{91}
+	return file_agent_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *Group) GetId() string {
@@ -9169,7 +9255,7 @@ type Neighbour struct {
 
 func (x *Neighbour) Reset() {
 	*x = Neighbour{}
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9181,7 +9267,7 @@ func (x *Neighbour) String() string {
 func (*Neighbour) ProtoMessage() {}
 
 func (x *Neighbour) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9194,7 +9280,7 @@ func (x *Neighbour) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Neighbour.ProtoReflect.Descriptor instead.
 func (*Neighbour) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{92}
+	return file_agent_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *Neighbour) GetId() string {
@@ -9262,7 +9348,7 @@ type Rule struct {
 
 func (x *Rule) Reset() {
 	*x = Rule{}
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9274,7 +9360,7 @@ func (x *Rule) String() string {
 func (*Rule) ProtoMessage() {}
 
 func (x *Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9287,7 +9373,7 @@ func (x *Rule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rule.ProtoReflect.Descriptor instead.
 func (*Rule) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{93}
+	return file_agent_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *Rule) GetId() string {
@@ -9364,7 +9450,7 @@ type Report struct {
 
 func (x *Report) Reset() {
 	*x = Report{}
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9376,7 +9462,7 @@ func (x *Report) String() string {
 func (*Report) ProtoMessage() {}
 
 func (x *Report) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9389,7 +9475,7 @@ func (x *Report) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Report.ProtoReflect.Descriptor instead.
 func (*Report) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{94}
+	return file_agent_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *Report) GetBoots() []*BootStatus {
@@ -9465,7 +9551,7 @@ type KeptGuests struct {
 
 func (x *KeptGuests) Reset() {
 	*x = KeptGuests{}
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9477,7 +9563,7 @@ func (x *KeptGuests) String() string {
 func (*KeptGuests) ProtoMessage() {}
 
 func (x *KeptGuests) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9490,7 +9576,7 @@ func (x *KeptGuests) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuests.ProtoReflect.Descriptor instead.
 func (*KeptGuests) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{95}
+	return file_agent_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *KeptGuests) GetGuests() []*KeptGuest {
@@ -9513,7 +9599,7 @@ type KeptGuest struct {
 
 func (x *KeptGuest) Reset() {
 	*x = KeptGuest{}
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9525,7 +9611,7 @@ func (x *KeptGuest) String() string {
 func (*KeptGuest) ProtoMessage() {}
 
 func (x *KeptGuest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9538,7 +9624,7 @@ func (x *KeptGuest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuest.ProtoReflect.Descriptor instead.
 func (*KeptGuest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{96}
+	return file_agent_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *KeptGuest) GetBoot() *Boot {
@@ -9600,7 +9686,7 @@ type HostStatus struct {
 
 func (x *HostStatus) Reset() {
 	*x = HostStatus{}
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9612,7 +9698,7 @@ func (x *HostStatus) String() string {
 func (*HostStatus) ProtoMessage() {}
 
 func (x *HostStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9625,7 +9711,7 @@ func (x *HostStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostStatus.ProtoReflect.Descriptor instead.
 func (*HostStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{97}
+	return file_agent_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *HostStatus) GetDiskMib() int64 {
@@ -9779,7 +9865,7 @@ type PoolRepository struct {
 
 func (x *PoolRepository) Reset() {
 	*x = PoolRepository{}
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9791,7 +9877,7 @@ func (x *PoolRepository) String() string {
 func (*PoolRepository) ProtoMessage() {}
 
 func (x *PoolRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9804,7 +9890,7 @@ func (x *PoolRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PoolRepository.ProtoReflect.Descriptor instead.
 func (*PoolRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{98}
+	return file_agent_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *PoolRepository) GetPool() string {
@@ -9836,7 +9922,7 @@ type EdgeStatus struct {
 
 func (x *EdgeStatus) Reset() {
 	*x = EdgeStatus{}
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9848,7 +9934,7 @@ func (x *EdgeStatus) String() string {
 func (*EdgeStatus) ProtoMessage() {}
 
 func (x *EdgeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9861,7 +9947,7 @@ func (x *EdgeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EdgeStatus.ProtoReflect.Descriptor instead.
 func (*EdgeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{99}
+	return file_agent_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *EdgeStatus) GetBgp() []*BGPSession {
@@ -9918,7 +10004,7 @@ type BGPSession struct {
 
 func (x *BGPSession) Reset() {
 	*x = BGPSession{}
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9930,7 +10016,7 @@ func (x *BGPSession) String() string {
 func (*BGPSession) ProtoMessage() {}
 
 func (x *BGPSession) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9943,7 +10029,7 @@ func (x *BGPSession) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BGPSession.ProtoReflect.Descriptor instead.
 func (*BGPSession) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{100}
+	return file_agent_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *BGPSession) GetPeer() string {
@@ -10008,7 +10094,7 @@ type HostDevice struct {
 
 func (x *HostDevice) Reset() {
 	*x = HostDevice{}
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10020,7 +10106,7 @@ func (x *HostDevice) String() string {
 func (*HostDevice) ProtoMessage() {}
 
 func (x *HostDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10033,7 +10119,7 @@ func (x *HostDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostDevice.ProtoReflect.Descriptor instead.
 func (*HostDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{101}
+	return file_agent_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *HostDevice) GetKind() string {
@@ -10168,7 +10254,7 @@ type BootDevice struct {
 
 func (x *BootDevice) Reset() {
 	*x = BootDevice{}
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10180,7 +10266,7 @@ func (x *BootDevice) String() string {
 func (*BootDevice) ProtoMessage() {}
 
 func (x *BootDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10193,7 +10279,7 @@ func (x *BootDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootDevice.ProtoReflect.Descriptor instead.
 func (*BootDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{102}
+	return file_agent_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *BootDevice) GetKind() string {
@@ -10229,7 +10315,7 @@ type NATStatus struct {
 
 func (x *NATStatus) Reset() {
 	*x = NATStatus{}
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10241,7 +10327,7 @@ func (x *NATStatus) String() string {
 func (*NATStatus) ProtoMessage() {}
 
 func (x *NATStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10254,7 +10340,7 @@ func (x *NATStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NATStatus.ProtoReflect.Descriptor instead.
 func (*NATStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{103}
+	return file_agent_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *NATStatus) GetId() string {
@@ -10302,7 +10388,7 @@ type BootStatus struct {
 
 func (x *BootStatus) Reset() {
 	*x = BootStatus{}
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10314,7 +10400,7 @@ func (x *BootStatus) String() string {
 func (*BootStatus) ProtoMessage() {}
 
 func (x *BootStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10327,7 +10413,7 @@ func (x *BootStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootStatus.ProtoReflect.Descriptor instead.
 func (*BootStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{104}
+	return file_agent_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *BootStatus) GetInstanceId() string {
@@ -10474,7 +10560,7 @@ type AttachmentStatus struct {
 
 func (x *AttachmentStatus) Reset() {
 	*x = AttachmentStatus{}
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10486,7 +10572,7 @@ func (x *AttachmentStatus) String() string {
 func (*AttachmentStatus) ProtoMessage() {}
 
 func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10499,7 +10585,7 @@ func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AttachmentStatus.ProtoReflect.Descriptor instead.
 func (*AttachmentStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105}
+	return file_agent_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *AttachmentStatus) GetId() string {
@@ -10527,7 +10613,7 @@ type Step struct {
 
 func (x *Step) Reset() {
 	*x = Step{}
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10539,7 +10625,7 @@ func (x *Step) String() string {
 func (*Step) ProtoMessage() {}
 
 func (x *Step) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10552,7 +10638,7 @@ func (x *Step) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Step.ProtoReflect.Descriptor instead.
 func (*Step) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{106}
+	return file_agent_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *Step) GetName() string {
@@ -10614,7 +10700,7 @@ type VolumeLabel struct {
 
 func (x *VolumeLabel) Reset() {
 	*x = VolumeLabel{}
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10626,7 +10712,7 @@ func (x *VolumeLabel) String() string {
 func (*VolumeLabel) ProtoMessage() {}
 
 func (x *VolumeLabel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10639,7 +10725,7 @@ func (x *VolumeLabel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeLabel.ProtoReflect.Descriptor instead.
 func (*VolumeLabel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{107}
+	return file_agent_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *VolumeLabel) GetAccount() string {
@@ -10850,7 +10936,7 @@ type VolumeStatus struct {
 
 func (x *VolumeStatus) Reset() {
 	*x = VolumeStatus{}
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10862,7 +10948,7 @@ func (x *VolumeStatus) String() string {
 func (*VolumeStatus) ProtoMessage() {}
 
 func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10875,7 +10961,7 @@ func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeStatus.ProtoReflect.Descriptor instead.
 func (*VolumeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{108}
+	return file_agent_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *VolumeStatus) GetId() string {
@@ -10983,7 +11069,7 @@ type SnapshotStatus struct {
 
 func (x *SnapshotStatus) Reset() {
 	*x = SnapshotStatus{}
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10995,7 +11081,7 @@ func (x *SnapshotStatus) String() string {
 func (*SnapshotStatus) ProtoMessage() {}
 
 func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11008,7 +11094,7 @@ func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotStatus.ProtoReflect.Descriptor instead.
 func (*SnapshotStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{109}
+	return file_agent_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *SnapshotStatus) GetId() string {
@@ -11186,7 +11272,7 @@ type Command struct {
 
 func (x *Command) Reset() {
 	*x = Command{}
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11198,7 +11284,7 @@ func (x *Command) String() string {
 func (*Command) ProtoMessage() {}
 
 func (x *Command) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11211,7 +11297,7 @@ func (x *Command) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Command.ProtoReflect.Descriptor instead.
 func (*Command) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{110}
+	return file_agent_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *Command) GetId() uint64 {
@@ -11772,7 +11858,7 @@ type ReadFiles struct {
 
 func (x *ReadFiles) Reset() {
 	*x = ReadFiles{}
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11784,7 +11870,7 @@ func (x *ReadFiles) String() string {
 func (*ReadFiles) ProtoMessage() {}
 
 func (x *ReadFiles) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11797,7 +11883,7 @@ func (x *ReadFiles) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadFiles.ProtoReflect.Descriptor instead.
 func (*ReadFiles) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{111}
+	return file_agent_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *ReadFiles) GetTunnel() string {
@@ -11849,7 +11935,7 @@ type GuestListing struct {
 
 func (x *GuestListing) Reset() {
 	*x = GuestListing{}
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11861,7 +11947,7 @@ func (x *GuestListing) String() string {
 func (*GuestListing) ProtoMessage() {}
 
 func (x *GuestListing) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11874,7 +11960,7 @@ func (x *GuestListing) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestListing.ProtoReflect.Descriptor instead.
 func (*GuestListing) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{112}
+	return file_agent_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *GuestListing) GetPath() []byte {
@@ -11924,7 +12010,7 @@ type GuestFile struct {
 
 func (x *GuestFile) Reset() {
 	*x = GuestFile{}
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11936,7 +12022,7 @@ func (x *GuestFile) String() string {
 func (*GuestFile) ProtoMessage() {}
 
 func (x *GuestFile) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11949,7 +12035,7 @@ func (x *GuestFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestFile.ProtoReflect.Descriptor instead.
 func (*GuestFile) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{113}
+	return file_agent_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *GuestFile) GetName() []byte {
@@ -11991,7 +12077,7 @@ type GuestFilesystem struct {
 
 func (x *GuestFilesystem) Reset() {
 	*x = GuestFilesystem{}
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12003,7 +12089,7 @@ func (x *GuestFilesystem) String() string {
 func (*GuestFilesystem) ProtoMessage() {}
 
 func (x *GuestFilesystem) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12016,7 +12102,7 @@ func (x *GuestFilesystem) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestFilesystem.ProtoReflect.Descriptor instead.
 func (*GuestFilesystem) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{114}
+	return file_agent_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *GuestFilesystem) GetDevice() string {
@@ -12050,7 +12136,7 @@ type ReadTPM struct {
 
 func (x *ReadTPM) Reset() {
 	*x = ReadTPM{}
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12062,7 +12148,7 @@ func (x *ReadTPM) String() string {
 func (*ReadTPM) ProtoMessage() {}
 
 func (x *ReadTPM) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12075,7 +12161,7 @@ func (x *ReadTPM) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadTPM.ProtoReflect.Descriptor instead.
 func (*ReadTPM) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{115}
+	return file_agent_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *ReadTPM) GetVolumeId() string {
@@ -12099,7 +12185,7 @@ type GuestExec struct {
 
 func (x *GuestExec) Reset() {
 	*x = GuestExec{}
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12111,7 +12197,7 @@ func (x *GuestExec) String() string {
 func (*GuestExec) ProtoMessage() {}
 
 func (x *GuestExec) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12124,7 +12210,7 @@ func (x *GuestExec) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestExec.ProtoReflect.Descriptor instead.
 func (*GuestExec) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{116}
+	return file_agent_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *GuestExec) GetInstanceId() string {
@@ -12160,7 +12246,7 @@ type OpenGuestStream struct {
 
 func (x *OpenGuestStream) Reset() {
 	*x = OpenGuestStream{}
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12172,7 +12258,7 @@ func (x *OpenGuestStream) String() string {
 func (*OpenGuestStream) ProtoMessage() {}
 
 func (x *OpenGuestStream) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12185,7 +12271,7 @@ func (x *OpenGuestStream) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenGuestStream.ProtoReflect.Descriptor instead.
 func (*OpenGuestStream) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{117}
+	return file_agent_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *OpenGuestStream) GetExec() *GuestExec {
@@ -12212,7 +12298,7 @@ type Screenshot struct {
 
 func (x *Screenshot) Reset() {
 	*x = Screenshot{}
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12224,7 +12310,7 @@ func (x *Screenshot) String() string {
 func (*Screenshot) ProtoMessage() {}
 
 func (x *Screenshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12237,7 +12323,7 @@ func (x *Screenshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Screenshot.ProtoReflect.Descriptor instead.
 func (*Screenshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{118}
+	return file_agent_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *Screenshot) GetInstanceId() string {
@@ -12256,7 +12342,7 @@ type Diagnose struct {
 
 func (x *Diagnose) Reset() {
 	*x = Diagnose{}
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12268,7 +12354,7 @@ func (x *Diagnose) String() string {
 func (*Diagnose) ProtoMessage() {}
 
 func (x *Diagnose) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12281,7 +12367,7 @@ func (x *Diagnose) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Diagnose.ProtoReflect.Descriptor instead.
 func (*Diagnose) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{119}
+	return file_agent_proto_rawDescGZIP(), []int{120}
 }
 
 // Survey asks for the host's hardware models, and for its kernel's log messages of the last period. The reply's data is a
@@ -12296,7 +12382,7 @@ type Survey struct {
 
 func (x *Survey) Reset() {
 	*x = Survey{}
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12308,7 +12394,7 @@ func (x *Survey) String() string {
 func (*Survey) ProtoMessage() {}
 
 func (x *Survey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12321,7 +12407,7 @@ func (x *Survey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Survey.ProtoReflect.Descriptor instead.
 func (*Survey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{120}
+	return file_agent_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *Survey) GetPeriodMs() int64 {
@@ -12358,7 +12444,7 @@ type HostSurvey struct {
 
 func (x *HostSurvey) Reset() {
 	*x = HostSurvey{}
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12370,7 +12456,7 @@ func (x *HostSurvey) String() string {
 func (*HostSurvey) ProtoMessage() {}
 
 func (x *HostSurvey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12383,7 +12469,7 @@ func (x *HostSurvey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostSurvey.ProtoReflect.Descriptor instead.
 func (*HostSurvey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{121}
+	return file_agent_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *HostSurvey) GetDenials() []string {
@@ -12474,7 +12560,7 @@ type ReadLoad struct {
 
 func (x *ReadLoad) Reset() {
 	*x = ReadLoad{}
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12486,7 +12572,7 @@ func (x *ReadLoad) String() string {
 func (*ReadLoad) ProtoMessage() {}
 
 func (x *ReadLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12499,7 +12585,7 @@ func (x *ReadLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadLoad.ProtoReflect.Descriptor instead.
 func (*ReadLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{122}
+	return file_agent_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *ReadLoad) GetPeriodMs() int64 {
@@ -12522,7 +12608,7 @@ type HostLoad struct {
 
 func (x *HostLoad) Reset() {
 	*x = HostLoad{}
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12534,7 +12620,7 @@ func (x *HostLoad) String() string {
 func (*HostLoad) ProtoMessage() {}
 
 func (x *HostLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12547,7 +12633,7 @@ func (x *HostLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad.ProtoReflect.Descriptor instead.
 func (*HostLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{123}
+	return file_agent_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *HostLoad) GetCpus() int32 {
@@ -12588,7 +12674,7 @@ type ReadVariables struct {
 
 func (x *ReadVariables) Reset() {
 	*x = ReadVariables{}
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12600,7 +12686,7 @@ func (x *ReadVariables) String() string {
 func (*ReadVariables) ProtoMessage() {}
 
 func (x *ReadVariables) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12613,7 +12699,7 @@ func (x *ReadVariables) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadVariables.ProtoReflect.Descriptor instead.
 func (*ReadVariables) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{124}
+	return file_agent_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *ReadVariables) GetInstanceId() string {
@@ -12634,7 +12720,7 @@ type SetAside struct {
 
 func (x *SetAside) Reset() {
 	*x = SetAside{}
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12646,7 +12732,7 @@ func (x *SetAside) String() string {
 func (*SetAside) ProtoMessage() {}
 
 func (x *SetAside) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12659,7 +12745,7 @@ func (x *SetAside) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetAside.ProtoReflect.Descriptor instead.
 func (*SetAside) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{125}
+	return file_agent_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *SetAside) GetVolumes() []string {
@@ -12680,7 +12766,7 @@ type MoveRepository struct {
 
 func (x *MoveRepository) Reset() {
 	*x = MoveRepository{}
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12692,7 +12778,7 @@ func (x *MoveRepository) String() string {
 func (*MoveRepository) ProtoMessage() {}
 
 func (x *MoveRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12705,7 +12791,7 @@ func (x *MoveRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveRepository.ProtoReflect.Descriptor instead.
 func (*MoveRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{126}
+	return file_agent_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *MoveRepository) GetPlace() string {
@@ -12728,7 +12814,7 @@ type KeepState struct {
 
 func (x *KeepState) Reset() {
 	*x = KeepState{}
-	mi := &file_agent_proto_msgTypes[127]
+	mi := &file_agent_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12740,7 +12826,7 @@ func (x *KeepState) String() string {
 func (*KeepState) ProtoMessage() {}
 
 func (x *KeepState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[127]
+	mi := &file_agent_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12753,7 +12839,7 @@ func (x *KeepState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeepState.ProtoReflect.Descriptor instead.
 func (*KeepState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{127}
+	return file_agent_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *KeepState) GetName() string {
@@ -12798,7 +12884,7 @@ type VerifySnapshot struct {
 
 func (x *VerifySnapshot) Reset() {
 	*x = VerifySnapshot{}
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12810,7 +12896,7 @@ func (x *VerifySnapshot) String() string {
 func (*VerifySnapshot) ProtoMessage() {}
 
 func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12823,7 +12909,7 @@ func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerifySnapshot.ProtoReflect.Descriptor instead.
 func (*VerifySnapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{128}
+	return file_agent_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *VerifySnapshot) GetSnapshot() string {
@@ -12870,7 +12956,7 @@ type ListBlocks struct {
 
 func (x *ListBlocks) Reset() {
 	*x = ListBlocks{}
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12882,7 +12968,7 @@ func (x *ListBlocks) String() string {
 func (*ListBlocks) ProtoMessage() {}
 
 func (x *ListBlocks) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12895,7 +12981,7 @@ func (x *ListBlocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBlocks.ProtoReflect.Descriptor instead.
 func (*ListBlocks) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{129}
+	return file_agent_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *ListBlocks) GetSnapshot() string {
@@ -12951,7 +13037,7 @@ type BlockList struct {
 
 func (x *BlockList) Reset() {
 	*x = BlockList{}
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12963,7 +13049,7 @@ func (x *BlockList) String() string {
 func (*BlockList) ProtoMessage() {}
 
 func (x *BlockList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12976,7 +13062,7 @@ func (x *BlockList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BlockList.ProtoReflect.Descriptor instead.
 func (*BlockList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{130}
+	return file_agent_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *BlockList) GetIndexes() []int64 {
@@ -13012,7 +13098,7 @@ type GetBlock struct {
 
 func (x *GetBlock) Reset() {
 	*x = GetBlock{}
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13024,7 +13110,7 @@ func (x *GetBlock) String() string {
 func (*GetBlock) ProtoMessage() {}
 
 func (x *GetBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13037,7 +13123,7 @@ func (x *GetBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetBlock.ProtoReflect.Descriptor instead.
 func (*GetBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{131}
+	return file_agent_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *GetBlock) GetSnapshot() string {
@@ -13075,7 +13161,7 @@ type PutBlock struct {
 
 func (x *PutBlock) Reset() {
 	*x = PutBlock{}
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13087,7 +13173,7 @@ func (x *PutBlock) String() string {
 func (*PutBlock) ProtoMessage() {}
 
 func (x *PutBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13100,7 +13186,7 @@ func (x *PutBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutBlock.ProtoReflect.Descriptor instead.
 func (*PutBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{132}
+	return file_agent_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *PutBlock) GetSnapshot() string {
@@ -13149,7 +13235,7 @@ type EndKept struct {
 
 func (x *EndKept) Reset() {
 	*x = EndKept{}
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13161,7 +13247,7 @@ func (x *EndKept) String() string {
 func (*EndKept) ProtoMessage() {}
 
 func (x *EndKept) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13174,7 +13260,7 @@ func (x *EndKept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndKept.ProtoReflect.Descriptor instead.
 func (*EndKept) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{133}
+	return file_agent_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *EndKept) GetInstanceId() string {
@@ -13201,7 +13287,7 @@ type ConsoleOutput struct {
 
 func (x *ConsoleOutput) Reset() {
 	*x = ConsoleOutput{}
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13213,7 +13299,7 @@ func (x *ConsoleOutput) String() string {
 func (*ConsoleOutput) ProtoMessage() {}
 
 func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13226,7 +13312,7 @@ func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsoleOutput.ProtoReflect.Descriptor instead.
 func (*ConsoleOutput) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{134}
+	return file_agent_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *ConsoleOutput) GetInstanceId() string {
@@ -13253,7 +13339,7 @@ type OpenConsole struct {
 
 func (x *OpenConsole) Reset() {
 	*x = OpenConsole{}
-	mi := &file_agent_proto_msgTypes[135]
+	mi := &file_agent_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13265,7 +13351,7 @@ func (x *OpenConsole) String() string {
 func (*OpenConsole) ProtoMessage() {}
 
 func (x *OpenConsole) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[135]
+	mi := &file_agent_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13278,7 +13364,7 @@ func (x *OpenConsole) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenConsole.ProtoReflect.Descriptor instead.
 func (*OpenConsole) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{135}
+	return file_agent_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *OpenConsole) GetInstanceId() string {
@@ -13306,7 +13392,7 @@ type OpenScreen struct {
 
 func (x *OpenScreen) Reset() {
 	*x = OpenScreen{}
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13318,7 +13404,7 @@ func (x *OpenScreen) String() string {
 func (*OpenScreen) ProtoMessage() {}
 
 func (x *OpenScreen) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13331,7 +13417,7 @@ func (x *OpenScreen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenScreen.ProtoReflect.Descriptor instead.
 func (*OpenScreen) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{136}
+	return file_agent_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *OpenScreen) GetInstanceId() string {
@@ -13362,7 +13448,7 @@ type OpenTunnel struct {
 
 func (x *OpenTunnel) Reset() {
 	*x = OpenTunnel{}
-	mi := &file_agent_proto_msgTypes[137]
+	mi := &file_agent_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13374,7 +13460,7 @@ func (x *OpenTunnel) String() string {
 func (*OpenTunnel) ProtoMessage() {}
 
 func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[137]
+	mi := &file_agent_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13387,7 +13473,7 @@ func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenTunnel.ProtoReflect.Descriptor instead.
 func (*OpenTunnel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{137}
+	return file_agent_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *OpenTunnel) GetTunnel() string {
@@ -13427,7 +13513,7 @@ type ExplainBoot struct {
 
 func (x *ExplainBoot) Reset() {
 	*x = ExplainBoot{}
-	mi := &file_agent_proto_msgTypes[138]
+	mi := &file_agent_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13439,7 +13525,7 @@ func (x *ExplainBoot) String() string {
 func (*ExplainBoot) ProtoMessage() {}
 
 func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[138]
+	mi := &file_agent_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13452,7 +13538,7 @@ func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainBoot.ProtoReflect.Descriptor instead.
 func (*ExplainBoot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{138}
+	return file_agent_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *ExplainBoot) GetInstanceId() string {
@@ -13479,7 +13565,7 @@ type Probe struct {
 
 func (x *Probe) Reset() {
 	*x = Probe{}
-	mi := &file_agent_proto_msgTypes[139]
+	mi := &file_agent_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13491,7 +13577,7 @@ func (x *Probe) String() string {
 func (*Probe) ProtoMessage() {}
 
 func (x *Probe) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[139]
+	mi := &file_agent_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13504,7 +13590,7 @@ func (x *Probe) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Probe.ProtoReflect.Descriptor instead.
 func (*Probe) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{139}
+	return file_agent_proto_rawDescGZIP(), []int{140}
 }
 
 func (x *Probe) GetVpcId() string {
@@ -13578,7 +13664,7 @@ type ProbeResult struct {
 
 func (x *ProbeResult) Reset() {
 	*x = ProbeResult{}
-	mi := &file_agent_proto_msgTypes[140]
+	mi := &file_agent_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13590,7 +13676,7 @@ func (x *ProbeResult) String() string {
 func (*ProbeResult) ProtoMessage() {}
 
 func (x *ProbeResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[140]
+	mi := &file_agent_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13603,7 +13689,7 @@ func (x *ProbeResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProbeResult.ProtoReflect.Descriptor instead.
 func (*ProbeResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{140}
+	return file_agent_proto_rawDescGZIP(), []int{141}
 }
 
 func (x *ProbeResult) GetSourcePort() int32 {
@@ -13661,7 +13747,7 @@ type Counter struct {
 
 func (x *Counter) Reset() {
 	*x = Counter{}
-	mi := &file_agent_proto_msgTypes[141]
+	mi := &file_agent_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13673,7 +13759,7 @@ func (x *Counter) String() string {
 func (*Counter) ProtoMessage() {}
 
 func (x *Counter) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[141]
+	mi := &file_agent_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13686,7 +13772,7 @@ func (x *Counter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Counter.ProtoReflect.Descriptor instead.
 func (*Counter) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{141}
+	return file_agent_proto_rawDescGZIP(), []int{142}
 }
 
 func (x *Counter) GetVpcId() string {
@@ -13728,7 +13814,7 @@ type Watch struct {
 
 func (x *Watch) Reset() {
 	*x = Watch{}
-	mi := &file_agent_proto_msgTypes[142]
+	mi := &file_agent_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13740,7 +13826,7 @@ func (x *Watch) String() string {
 func (*Watch) ProtoMessage() {}
 
 func (x *Watch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[142]
+	mi := &file_agent_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13753,7 +13839,7 @@ func (x *Watch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Watch.ProtoReflect.Descriptor instead.
 func (*Watch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{142}
+	return file_agent_proto_rawDescGZIP(), []int{143}
 }
 
 func (x *Watch) GetName() string {
@@ -13816,7 +13902,7 @@ type EndWatch struct {
 
 func (x *EndWatch) Reset() {
 	*x = EndWatch{}
-	mi := &file_agent_proto_msgTypes[143]
+	mi := &file_agent_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13828,7 +13914,7 @@ func (x *EndWatch) String() string {
 func (*EndWatch) ProtoMessage() {}
 
 func (x *EndWatch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[143]
+	mi := &file_agent_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13841,7 +13927,7 @@ func (x *EndWatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndWatch.ProtoReflect.Descriptor instead.
 func (*EndWatch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{143}
+	return file_agent_proto_rawDescGZIP(), []int{144}
 }
 
 func (x *EndWatch) GetName() string {
@@ -13874,7 +13960,7 @@ type WatchResult struct {
 
 func (x *WatchResult) Reset() {
 	*x = WatchResult{}
-	mi := &file_agent_proto_msgTypes[144]
+	mi := &file_agent_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13886,7 +13972,7 @@ func (x *WatchResult) String() string {
 func (*WatchResult) ProtoMessage() {}
 
 func (x *WatchResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[144]
+	mi := &file_agent_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13899,7 +13985,7 @@ func (x *WatchResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchResult.ProtoReflect.Descriptor instead.
 func (*WatchResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{144}
+	return file_agent_proto_rawDescGZIP(), []int{145}
 }
 
 func (x *WatchResult) GetArrived() string {
@@ -13964,7 +14050,7 @@ type Sighting struct {
 
 func (x *Sighting) Reset() {
 	*x = Sighting{}
-	mi := &file_agent_proto_msgTypes[145]
+	mi := &file_agent_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13976,7 +14062,7 @@ func (x *Sighting) String() string {
 func (*Sighting) ProtoMessage() {}
 
 func (x *Sighting) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[145]
+	mi := &file_agent_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13989,7 +14075,7 @@ func (x *Sighting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sighting.ProtoReflect.Descriptor instead.
 func (*Sighting) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{145}
+	return file_agent_proto_rawDescGZIP(), []int{146}
 }
 
 func (x *Sighting) GetLink() string {
@@ -14033,7 +14119,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_agent_proto_msgTypes[146]
+	mi := &file_agent_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14045,7 +14131,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[146]
+	mi := &file_agent_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14058,7 +14144,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{146}
+	return file_agent_proto_rawDescGZIP(), []int{147}
 }
 
 func (x *Reply) GetId() uint64 {
@@ -14109,7 +14195,7 @@ type Chunk struct {
 
 func (x *Chunk) Reset() {
 	*x = Chunk{}
-	mi := &file_agent_proto_msgTypes[147]
+	mi := &file_agent_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14121,7 +14207,7 @@ func (x *Chunk) String() string {
 func (*Chunk) ProtoMessage() {}
 
 func (x *Chunk) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[147]
+	mi := &file_agent_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14134,7 +14220,7 @@ func (x *Chunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chunk.ProtoReflect.Descriptor instead.
 func (*Chunk) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{147}
+	return file_agent_proto_rawDescGZIP(), []int{148}
 }
 
 func (x *Chunk) GetTunnel() string {
@@ -14186,7 +14272,7 @@ type Visitor struct {
 
 func (x *Visitor) Reset() {
 	*x = Visitor{}
-	mi := &file_agent_proto_msgTypes[148]
+	mi := &file_agent_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14198,7 +14284,7 @@ func (x *Visitor) String() string {
 func (*Visitor) ProtoMessage() {}
 
 func (x *Visitor) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[148]
+	mi := &file_agent_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14211,7 +14297,7 @@ func (x *Visitor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Visitor.ProtoReflect.Descriptor instead.
 func (*Visitor) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{148}
+	return file_agent_proto_rawDescGZIP(), []int{149}
 }
 
 func (x *Visitor) GetEndpointNode() string {
@@ -14250,7 +14336,7 @@ type TrustRequest struct {
 
 func (x *TrustRequest) Reset() {
 	*x = TrustRequest{}
-	mi := &file_agent_proto_msgTypes[149]
+	mi := &file_agent_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14262,7 +14348,7 @@ func (x *TrustRequest) String() string {
 func (*TrustRequest) ProtoMessage() {}
 
 func (x *TrustRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[149]
+	mi := &file_agent_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14275,7 +14361,7 @@ func (x *TrustRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustRequest.ProtoReflect.Descriptor instead.
 func (*TrustRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{149}
+	return file_agent_proto_rawDescGZIP(), []int{150}
 }
 
 type TrustReply struct {
@@ -14287,7 +14373,7 @@ type TrustReply struct {
 
 func (x *TrustReply) Reset() {
 	*x = TrustReply{}
-	mi := &file_agent_proto_msgTypes[150]
+	mi := &file_agent_proto_msgTypes[151]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14299,7 +14385,7 @@ func (x *TrustReply) String() string {
 func (*TrustReply) ProtoMessage() {}
 
 func (x *TrustReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[150]
+	mi := &file_agent_proto_msgTypes[151]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14312,7 +14398,7 @@ func (x *TrustReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustReply.ProtoReflect.Descriptor instead.
 func (*TrustReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{150}
+	return file_agent_proto_rawDescGZIP(), []int{151}
 }
 
 func (x *TrustReply) GetPem() []byte {
@@ -14333,7 +14419,7 @@ type CredentialsRequest struct {
 
 func (x *CredentialsRequest) Reset() {
 	*x = CredentialsRequest{}
-	mi := &file_agent_proto_msgTypes[151]
+	mi := &file_agent_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14345,7 +14431,7 @@ func (x *CredentialsRequest) String() string {
 func (*CredentialsRequest) ProtoMessage() {}
 
 func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[151]
+	mi := &file_agent_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14358,7 +14444,7 @@ func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CredentialsRequest.ProtoReflect.Descriptor instead.
 func (*CredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{151}
+	return file_agent_proto_rawDescGZIP(), []int{152}
 }
 
 func (x *CredentialsRequest) GetHostId() string {
@@ -14390,7 +14476,7 @@ type RoleCredentials struct {
 
 func (x *RoleCredentials) Reset() {
 	*x = RoleCredentials{}
-	mi := &file_agent_proto_msgTypes[152]
+	mi := &file_agent_proto_msgTypes[153]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14402,7 +14488,7 @@ func (x *RoleCredentials) String() string {
 func (*RoleCredentials) ProtoMessage() {}
 
 func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[152]
+	mi := &file_agent_proto_msgTypes[153]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14415,7 +14501,7 @@ func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoleCredentials.ProtoReflect.Descriptor instead.
 func (*RoleCredentials) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{152}
+	return file_agent_proto_rawDescGZIP(), []int{153}
 }
 
 func (x *RoleCredentials) GetRole() string {
@@ -14471,7 +14557,7 @@ type ConnectKeysRequest struct {
 
 func (x *ConnectKeysRequest) Reset() {
 	*x = ConnectKeysRequest{}
-	mi := &file_agent_proto_msgTypes[153]
+	mi := &file_agent_proto_msgTypes[154]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14483,7 +14569,7 @@ func (x *ConnectKeysRequest) String() string {
 func (*ConnectKeysRequest) ProtoMessage() {}
 
 func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[153]
+	mi := &file_agent_proto_msgTypes[154]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14496,7 +14582,7 @@ func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysRequest.ProtoReflect.Descriptor instead.
 func (*ConnectKeysRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{153}
+	return file_agent_proto_rawDescGZIP(), []int{154}
 }
 
 func (x *ConnectKeysRequest) GetHostId() string {
@@ -14527,7 +14613,7 @@ type ConnectKeysReply struct {
 
 func (x *ConnectKeysReply) Reset() {
 	*x = ConnectKeysReply{}
-	mi := &file_agent_proto_msgTypes[154]
+	mi := &file_agent_proto_msgTypes[155]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14539,7 +14625,7 @@ func (x *ConnectKeysReply) String() string {
 func (*ConnectKeysReply) ProtoMessage() {}
 
 func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[154]
+	mi := &file_agent_proto_msgTypes[155]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14552,7 +14638,7 @@ func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysReply.ProtoReflect.Descriptor instead.
 func (*ConnectKeysReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{154}
+	return file_agent_proto_rawDescGZIP(), []int{155}
 }
 
 func (x *ConnectKeysReply) GetKeys() map[string]string {
@@ -14587,7 +14673,7 @@ type CephRequest struct {
 
 func (x *CephRequest) Reset() {
 	*x = CephRequest{}
-	mi := &file_agent_proto_msgTypes[155]
+	mi := &file_agent_proto_msgTypes[156]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14599,7 +14685,7 @@ func (x *CephRequest) String() string {
 func (*CephRequest) ProtoMessage() {}
 
 func (x *CephRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[155]
+	mi := &file_agent_proto_msgTypes[156]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14612,7 +14698,7 @@ func (x *CephRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CephRequest.ProtoReflect.Descriptor instead.
 func (*CephRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{155}
+	return file_agent_proto_rawDescGZIP(), []int{156}
 }
 
 func (x *CephRequest) GetJson() []byte {
@@ -14632,7 +14718,7 @@ type MeterReport struct {
 
 func (x *MeterReport) Reset() {
 	*x = MeterReport{}
-	mi := &file_agent_proto_msgTypes[156]
+	mi := &file_agent_proto_msgTypes[157]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14644,7 +14730,7 @@ func (x *MeterReport) String() string {
 func (*MeterReport) ProtoMessage() {}
 
 func (x *MeterReport) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[156]
+	mi := &file_agent_proto_msgTypes[157]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14657,7 +14743,7 @@ func (x *MeterReport) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MeterReport.ProtoReflect.Descriptor instead.
 func (*MeterReport) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{156}
+	return file_agent_proto_rawDescGZIP(), []int{157}
 }
 
 func (x *MeterReport) GetHostId() string {
@@ -14684,7 +14770,7 @@ type NUMANode_HugePages struct {
 
 func (x *NUMANode_HugePages) Reset() {
 	*x = NUMANode_HugePages{}
-	mi := &file_agent_proto_msgTypes[158]
+	mi := &file_agent_proto_msgTypes[159]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14696,7 +14782,7 @@ func (x *NUMANode_HugePages) String() string {
 func (*NUMANode_HugePages) ProtoMessage() {}
 
 func (x *NUMANode_HugePages) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[158]
+	mi := &file_agent_proto_msgTypes[159]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14745,7 +14831,7 @@ type Balancer_Listener struct {
 
 func (x *Balancer_Listener) Reset() {
 	*x = Balancer_Listener{}
-	mi := &file_agent_proto_msgTypes[162]
+	mi := &file_agent_proto_msgTypes[163]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14757,7 +14843,7 @@ func (x *Balancer_Listener) String() string {
 func (*Balancer_Listener) ProtoMessage() {}
 
 func (x *Balancer_Listener) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[162]
+	mi := &file_agent_proto_msgTypes[163]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14867,7 +14953,7 @@ type Balancer_Route struct {
 
 func (x *Balancer_Route) Reset() {
 	*x = Balancer_Route{}
-	mi := &file_agent_proto_msgTypes[163]
+	mi := &file_agent_proto_msgTypes[164]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14879,7 +14965,7 @@ func (x *Balancer_Route) String() string {
 func (*Balancer_Route) ProtoMessage() {}
 
 func (x *Balancer_Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[163]
+	mi := &file_agent_proto_msgTypes[164]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14968,7 +15054,7 @@ type Balancer_Rewrite struct {
 
 func (x *Balancer_Rewrite) Reset() {
 	*x = Balancer_Rewrite{}
-	mi := &file_agent_proto_msgTypes[164]
+	mi := &file_agent_proto_msgTypes[165]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14980,7 +15066,7 @@ func (x *Balancer_Rewrite) String() string {
 func (*Balancer_Rewrite) ProtoMessage() {}
 
 func (x *Balancer_Rewrite) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[164]
+	mi := &file_agent_proto_msgTypes[165]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15022,7 +15108,7 @@ type Balancer_Condition struct {
 
 func (x *Balancer_Condition) Reset() {
 	*x = Balancer_Condition{}
-	mi := &file_agent_proto_msgTypes[165]
+	mi := &file_agent_proto_msgTypes[166]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15034,7 +15120,7 @@ func (x *Balancer_Condition) String() string {
 func (*Balancer_Condition) ProtoMessage() {}
 
 func (x *Balancer_Condition) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[165]
+	mi := &file_agent_proto_msgTypes[166]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15088,7 +15174,7 @@ type Balancer_Share struct {
 
 func (x *Balancer_Share) Reset() {
 	*x = Balancer_Share{}
-	mi := &file_agent_proto_msgTypes[166]
+	mi := &file_agent_proto_msgTypes[167]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15100,7 +15186,7 @@ func (x *Balancer_Share) String() string {
 func (*Balancer_Share) ProtoMessage() {}
 
 func (x *Balancer_Share) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[166]
+	mi := &file_agent_proto_msgTypes[167]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15145,7 +15231,7 @@ type Balancer_TargetGroup struct {
 
 func (x *Balancer_TargetGroup) Reset() {
 	*x = Balancer_TargetGroup{}
-	mi := &file_agent_proto_msgTypes[167]
+	mi := &file_agent_proto_msgTypes[168]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15157,7 +15243,7 @@ func (x *Balancer_TargetGroup) String() string {
 func (*Balancer_TargetGroup) ProtoMessage() {}
 
 func (x *Balancer_TargetGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[167]
+	mi := &file_agent_proto_msgTypes[168]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15238,7 +15324,7 @@ type Balancer_Check struct {
 
 func (x *Balancer_Check) Reset() {
 	*x = Balancer_Check{}
-	mi := &file_agent_proto_msgTypes[168]
+	mi := &file_agent_proto_msgTypes[169]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15250,7 +15336,7 @@ func (x *Balancer_Check) String() string {
 func (*Balancer_Check) ProtoMessage() {}
 
 func (x *Balancer_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[168]
+	mi := &file_agent_proto_msgTypes[169]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15336,7 +15422,7 @@ type Balancer_Target struct {
 
 func (x *Balancer_Target) Reset() {
 	*x = Balancer_Target{}
-	mi := &file_agent_proto_msgTypes[169]
+	mi := &file_agent_proto_msgTypes[170]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15348,7 +15434,7 @@ func (x *Balancer_Target) String() string {
 func (*Balancer_Target) ProtoMessage() {}
 
 func (x *Balancer_Target) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[169]
+	mi := &file_agent_proto_msgTypes[170]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15417,7 +15503,7 @@ type NodeStatus_Health struct {
 
 func (x *NodeStatus_Health) Reset() {
 	*x = NodeStatus_Health{}
-	mi := &file_agent_proto_msgTypes[173]
+	mi := &file_agent_proto_msgTypes[174]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15429,7 +15515,7 @@ func (x *NodeStatus_Health) String() string {
 func (*NodeStatus_Health) ProtoMessage() {}
 
 func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[173]
+	mi := &file_agent_proto_msgTypes[174]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15476,7 +15562,7 @@ type HoldSnapshots_Check struct {
 
 func (x *HoldSnapshots_Check) Reset() {
 	*x = HoldSnapshots_Check{}
-	mi := &file_agent_proto_msgTypes[176]
+	mi := &file_agent_proto_msgTypes[177]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15488,7 +15574,7 @@ func (x *HoldSnapshots_Check) String() string {
 func (*HoldSnapshots_Check) ProtoMessage() {}
 
 func (x *HoldSnapshots_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[176]
+	mi := &file_agent_proto_msgTypes[177]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15532,7 +15618,7 @@ type Mirror_Session struct {
 
 func (x *Mirror_Session) Reset() {
 	*x = Mirror_Session{}
-	mi := &file_agent_proto_msgTypes[178]
+	mi := &file_agent_proto_msgTypes[179]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15544,7 +15630,7 @@ func (x *Mirror_Session) String() string {
 func (*Mirror_Session) ProtoMessage() {}
 
 func (x *Mirror_Session) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[178]
+	mi := &file_agent_proto_msgTypes[179]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15617,7 +15703,7 @@ type Mirror_Rule struct {
 
 func (x *Mirror_Rule) Reset() {
 	*x = Mirror_Rule{}
-	mi := &file_agent_proto_msgTypes[179]
+	mi := &file_agent_proto_msgTypes[180]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15629,7 +15715,7 @@ func (x *Mirror_Rule) String() string {
 func (*Mirror_Rule) ProtoMessage() {}
 
 func (x *Mirror_Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[179]
+	mi := &file_agent_proto_msgTypes[180]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15704,7 +15790,7 @@ type Mirror_Ports struct {
 
 func (x *Mirror_Ports) Reset() {
 	*x = Mirror_Ports{}
-	mi := &file_agent_proto_msgTypes[180]
+	mi := &file_agent_proto_msgTypes[181]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15716,7 +15802,7 @@ func (x *Mirror_Ports) String() string {
 func (*Mirror_Ports) ProtoMessage() {}
 
 func (x *Mirror_Ports) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[180]
+	mi := &file_agent_proto_msgTypes[181]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15758,7 +15844,7 @@ type Encryption_Peer struct {
 
 func (x *Encryption_Peer) Reset() {
 	*x = Encryption_Peer{}
-	mi := &file_agent_proto_msgTypes[181]
+	mi := &file_agent_proto_msgTypes[182]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15770,7 +15856,7 @@ func (x *Encryption_Peer) String() string {
 func (*Encryption_Peer) ProtoMessage() {}
 
 func (x *Encryption_Peer) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[181]
+	mi := &file_agent_proto_msgTypes[182]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15824,7 +15910,7 @@ type ReadFiles_Snapshot struct {
 
 func (x *ReadFiles_Snapshot) Reset() {
 	*x = ReadFiles_Snapshot{}
-	mi := &file_agent_proto_msgTypes[182]
+	mi := &file_agent_proto_msgTypes[183]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15836,7 +15922,7 @@ func (x *ReadFiles_Snapshot) String() string {
 func (*ReadFiles_Snapshot) ProtoMessage() {}
 
 func (x *ReadFiles_Snapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[182]
+	mi := &file_agent_proto_msgTypes[183]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15849,7 +15935,7 @@ func (x *ReadFiles_Snapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadFiles_Snapshot.ProtoReflect.Descriptor instead.
 func (*ReadFiles_Snapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{111, 0}
+	return file_agent_proto_rawDescGZIP(), []int{112, 0}
 }
 
 func (x *ReadFiles_Snapshot) GetId() string {
@@ -15877,7 +15963,7 @@ type HostLoad_Sample struct {
 
 func (x *HostLoad_Sample) Reset() {
 	*x = HostLoad_Sample{}
-	mi := &file_agent_proto_msgTypes[183]
+	mi := &file_agent_proto_msgTypes[184]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15889,7 +15975,7 @@ func (x *HostLoad_Sample) String() string {
 func (*HostLoad_Sample) ProtoMessage() {}
 
 func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[183]
+	mi := &file_agent_proto_msgTypes[184]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15902,7 +15988,7 @@ func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Sample.ProtoReflect.Descriptor instead.
 func (*HostLoad_Sample) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{123, 0}
+	return file_agent_proto_rawDescGZIP(), []int{124, 0}
 }
 
 func (x *HostLoad_Sample) GetLengthMs() int64 {
@@ -15939,7 +16025,7 @@ type HostLoad_Guest struct {
 
 func (x *HostLoad_Guest) Reset() {
 	*x = HostLoad_Guest{}
-	mi := &file_agent_proto_msgTypes[184]
+	mi := &file_agent_proto_msgTypes[185]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15951,7 +16037,7 @@ func (x *HostLoad_Guest) String() string {
 func (*HostLoad_Guest) ProtoMessage() {}
 
 func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[184]
+	mi := &file_agent_proto_msgTypes[185]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15964,7 +16050,7 @@ func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Guest.ProtoReflect.Descriptor instead.
 func (*HostLoad_Guest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{123, 1}
+	return file_agent_proto_rawDescGZIP(), []int{124, 1}
 }
 
 func (x *HostLoad_Guest) GetInstanceId() string {
@@ -16006,7 +16092,7 @@ type MeterReport_Reading struct {
 
 func (x *MeterReport_Reading) Reset() {
 	*x = MeterReport_Reading{}
-	mi := &file_agent_proto_msgTypes[187]
+	mi := &file_agent_proto_msgTypes[188]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16018,7 +16104,7 @@ func (x *MeterReport_Reading) String() string {
 func (*MeterReport_Reading) ProtoMessage() {}
 
 func (x *MeterReport_Reading) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[187]
+	mi := &file_agent_proto_msgTypes[188]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16031,7 +16117,7 @@ func (x *MeterReport_Reading) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MeterReport_Reading.ProtoReflect.Descriptor instead.
 func (*MeterReport_Reading) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{156, 0}
+	return file_agent_proto_rawDescGZIP(), []int{157, 0}
 }
 
 func (x *MeterReport_Reading) GetVpcId() string {
@@ -16059,7 +16145,7 @@ var File_agent_proto protoreflect.FileDescriptor
 
 const file_agent_proto_rawDesc = "" +
 	"\n" +
-	"\vagent.proto\x12\rmica.agent.v1\x1a\tdns.proto\x1a\x12guest_health.proto\x1a\x14guest_identity.proto\x1a\x10repository.proto\"g\n" +
+	"\vagent.proto\x12\rmica.agent.v1\x1a\tdns.proto\x1a\x12guest_health.proto\x1a\x14guest_identity.proto\x1a\x10repository.proto\x1a\frouter.proto\"g\n" +
 	"\fMeasurements\x12\x17\n" +
 	"\ahost_id\x18\x01 \x01(\tR\x06hostId\x12>\n" +
 	"\fmeasurements\x18\x02 \x03(\v2\x1a.mica.agent.v1.MeasurementR\fmeasurements\"\x90\x02\n" +
@@ -16198,7 +16284,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x03put\x18\x03 \x03(\v2\x13.mica.agent.v1.ItemR\x03put\x12\x10\n" +
 	"\x03del\x18\x04 \x03(\tR\x03del\x121\n" +
 	"\ahistory\x18\xc8\x01 \x01(\v2\x16.mica.agent.v1.HistoryR\ahistory\x12\x13\n" +
-	"\x04more\x18\x8f\x02 \x01(\bR\x04more\"\xd4\b\n" +
+	"\x04more\x18\x8f\x02 \x01(\bR\x04more\"\x90\t\n" +
 	"\x04Item\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12)\n" +
 	"\x04boot\x18\x02 \x01(\v2\x13.mica.agent.v1.BootH\x00R\x04boot\x12/\n" +
@@ -16224,7 +16310,9 @@ const file_agent_proto_rawDesc = "" +
 	"\x06export\x18\x90\x03 \x01(\v2\x15.mica.agent.v1.ExportH\x00R\x06export\x126\n" +
 	"\btemplate\x18\xf4\x03 \x01(\v2\x17.mica.agent.v1.TemplateH\x00R\btemplate\x12L\n" +
 	"\x10incoming_replica\x18\xa4\r \x01(\v2\x1e.mica.agent.v1.IncomingReplicaH\x00R\x0fincomingReplica\x127\n" +
-	"\theld_disk\x18\xa8\x14 \x01(\v2\x17.mica.agent.v1.HeldDiskH\x00R\bheldDisk\x12\x13\n" +
+	"\theld_disk\x18\xa8\x14 \x01(\v2\x17.mica.agent.v1.HeldDiskH\x00R\bheldDisk\x12:\n" +
+	"\n" +
+	"router_box\x18\x8c\x15 \x01(\v2\x18.mica.agent.v1.RouterBoxH\x00R\trouterBox\x12\x13\n" +
 	"\x04kept\x18\xc8\x01 \x01(\bR\x04keptB\a\n" +
 	"\x05value\"\xa6\f\n" +
 	"\x04Boot\x12\x1f\n" +
@@ -16560,13 +16648,14 @@ const file_agent_proto_rawDesc = "" +
 	"\tsubnet_id\x18\x02 \x01(\tR\bsubnetId\x12\x1d\n" +
 	"\n" +
 	"private_ip\x18\x03 \x01(\tR\tprivateIp\x12\x16\n" +
-	"\x06groups\x18\x04 \x03(\tR\x06groups\"\xba\x02\n" +
+	"\x06groups\x18\x04 \x03(\tR\x06groups\"\xf5\x02\n" +
 	"\n" +
 	"NodeStatus\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x18\n" +
 	"\afailure\x18\x02 \x01(\tR\afailure\x12@\n" +
 	"\atargets\x18\x03 \x03(\v2&.mica.agent.v1.NodeStatus.TargetsEntryR\atargets\x12\x16\n" +
-	"\x06silent\x18\x04 \x03(\tR\x06silent\x1a\\\n" +
+	"\x06silent\x18\x04 \x03(\tR\x06silent\x129\n" +
+	"\atunnels\x18\x8c\x15 \x03(\v2\x1e.mica.agent.v1.VPNTunnelStatusR\atunnels\x1a\\\n" +
 	"\fTargetsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x126\n" +
 	"\x05value\x18\x02 \x01(\v2 .mica.agent.v1.NodeStatus.HealthR\x05value:\x028\x01\x1aJ\n" +
@@ -16888,7 +16977,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x05heirs\x18\xa5\x02 \x03(\tR\x05heirs\x12\x1f\n" +
 	"\n" +
 	"repository\x18\xc4\x13 \x01(\tR\n" +
-	"repository\"\xe1\x05\n" +
+	"repository\"\xa7\x06\n" +
 	"\x03VPC\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x19\n" +
 	"\aaccount\x18\xfc\x11 \x01(\tR\aaccount\x12\x14\n" +
@@ -16904,7 +16993,8 @@ const file_agent_proto_rawDesc = "" +
 	"\bpeerings\x18\x15 \x03(\v2\x16.mica.agent.v1.PeeringR\bpeerings\x129\n" +
 	"\n" +
 	"forwarders\x18\xb8\b \x03(\v2\x18.mica.agent.v1.ForwarderR\n" +
-	"forwarders\x12.\n" +
+	"forwarders\x12D\n" +
+	"\x0egateway_subnet\x18\x8c\x15 \x01(\v2\x1c.mica.agent.v1.GatewaySubnetR\rgatewaySubnet\x12.\n" +
 	"\x04dhcp\x18\x1e \x01(\v2\x1a.mica.agent.v1.DHCPOptionsR\x04dhcp\x12#\n" +
 	"\rpublic_domain\x18\x1f \x01(\tR\fpublicDomain\x120\n" +
 	"\x05zones\x18\x90\b \x03(\v2\x19.mica.agent.v1.HostedZoneR\x05zones\x12\x17\n" +
@@ -17028,7 +17118,10 @@ const file_agent_proto_rawDesc = "" +
 	"ipv6Routes\"A\n" +
 	"\x05Route\x12 \n" +
 	"\vdestination\x18\x01 \x01(\tR\vdestination\x12\x16\n" +
-	"\x06target\x18\x02 \x01(\tR\x06target\"N\n" +
+	"\x06target\x18\x02 \x01(\tR\x06target\"g\n" +
+	"\rGatewaySubnet\x12-\n" +
+	"\x06subnet\x18\x01 \x01(\v2\x15.mica.agent.v1.SubnetR\x06subnet\x12'\n" +
+	"\x03leg\x18\x02 \x01(\v2\x15.mica.agent.v1.RemoteR\x03leg\"N\n" +
 	"\aMembers\x12\x1c\n" +
 	"\taddresses\x18\x01 \x03(\tR\taddresses\x12%\n" +
 	"\x0eacls_at_source\x18\xfc\x11 \x01(\bR\faclsAtSource\"\xbe\x02\n" +
@@ -17625,7 +17718,7 @@ func file_agent_proto_rawDescGZIP() []byte {
 }
 
 var file_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 9)
-var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 189)
+var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 190)
 var file_agent_proto_goTypes = []any{
 	(Boot_Want)(0),               // 0: mica.agent.v1.Boot.Want
 	(Hardware_Nested)(0),         // 1: mica.agent.v1.Hardware.Nested
@@ -17725,126 +17818,129 @@ var file_agent_proto_goTypes = []any{
 	(*DHCPOptions)(nil),          // 95: mica.agent.v1.DHCPOptions
 	(*Subnet)(nil),               // 96: mica.agent.v1.Subnet
 	(*Route)(nil),                // 97: mica.agent.v1.Route
-	(*Members)(nil),              // 98: mica.agent.v1.Members
-	(*Remote)(nil),               // 99: mica.agent.v1.Remote
-	(*Group)(nil),                // 100: mica.agent.v1.Group
-	(*Neighbour)(nil),            // 101: mica.agent.v1.Neighbour
-	(*Rule)(nil),                 // 102: mica.agent.v1.Rule
-	(*Report)(nil),               // 103: mica.agent.v1.Report
-	(*KeptGuests)(nil),           // 104: mica.agent.v1.KeptGuests
-	(*KeptGuest)(nil),            // 105: mica.agent.v1.KeptGuest
-	(*HostStatus)(nil),           // 106: mica.agent.v1.HostStatus
-	(*PoolRepository)(nil),       // 107: mica.agent.v1.PoolRepository
-	(*EdgeStatus)(nil),           // 108: mica.agent.v1.EdgeStatus
-	(*BGPSession)(nil),           // 109: mica.agent.v1.BGPSession
-	(*HostDevice)(nil),           // 110: mica.agent.v1.HostDevice
-	(*BootDevice)(nil),           // 111: mica.agent.v1.BootDevice
-	(*NATStatus)(nil),            // 112: mica.agent.v1.NATStatus
-	(*BootStatus)(nil),           // 113: mica.agent.v1.BootStatus
-	(*AttachmentStatus)(nil),     // 114: mica.agent.v1.AttachmentStatus
-	(*Step)(nil),                 // 115: mica.agent.v1.Step
-	(*VolumeLabel)(nil),          // 116: mica.agent.v1.VolumeLabel
-	(*VolumeStatus)(nil),         // 117: mica.agent.v1.VolumeStatus
-	(*SnapshotStatus)(nil),       // 118: mica.agent.v1.SnapshotStatus
-	(*Command)(nil),              // 119: mica.agent.v1.Command
-	(*ReadFiles)(nil),            // 120: mica.agent.v1.ReadFiles
-	(*GuestListing)(nil),         // 121: mica.agent.v1.GuestListing
-	(*GuestFile)(nil),            // 122: mica.agent.v1.GuestFile
-	(*GuestFilesystem)(nil),      // 123: mica.agent.v1.GuestFilesystem
-	(*ReadTPM)(nil),              // 124: mica.agent.v1.ReadTPM
-	(*GuestExec)(nil),            // 125: mica.agent.v1.GuestExec
-	(*OpenGuestStream)(nil),      // 126: mica.agent.v1.OpenGuestStream
-	(*Screenshot)(nil),           // 127: mica.agent.v1.Screenshot
-	(*Diagnose)(nil),             // 128: mica.agent.v1.Diagnose
-	(*Survey)(nil),               // 129: mica.agent.v1.Survey
-	(*HostSurvey)(nil),           // 130: mica.agent.v1.HostSurvey
-	(*ReadLoad)(nil),             // 131: mica.agent.v1.ReadLoad
-	(*HostLoad)(nil),             // 132: mica.agent.v1.HostLoad
-	(*ReadVariables)(nil),        // 133: mica.agent.v1.ReadVariables
-	(*SetAside)(nil),             // 134: mica.agent.v1.SetAside
-	(*MoveRepository)(nil),       // 135: mica.agent.v1.MoveRepository
-	(*KeepState)(nil),            // 136: mica.agent.v1.KeepState
-	(*VerifySnapshot)(nil),       // 137: mica.agent.v1.VerifySnapshot
-	(*ListBlocks)(nil),           // 138: mica.agent.v1.ListBlocks
-	(*BlockList)(nil),            // 139: mica.agent.v1.BlockList
-	(*GetBlock)(nil),             // 140: mica.agent.v1.GetBlock
-	(*PutBlock)(nil),             // 141: mica.agent.v1.PutBlock
-	(*EndKept)(nil),              // 142: mica.agent.v1.EndKept
-	(*ConsoleOutput)(nil),        // 143: mica.agent.v1.ConsoleOutput
-	(*OpenConsole)(nil),          // 144: mica.agent.v1.OpenConsole
-	(*OpenScreen)(nil),           // 145: mica.agent.v1.OpenScreen
-	(*OpenTunnel)(nil),           // 146: mica.agent.v1.OpenTunnel
-	(*ExplainBoot)(nil),          // 147: mica.agent.v1.ExplainBoot
-	(*Probe)(nil),                // 148: mica.agent.v1.Probe
-	(*ProbeResult)(nil),          // 149: mica.agent.v1.ProbeResult
-	(*Counter)(nil),              // 150: mica.agent.v1.Counter
-	(*Watch)(nil),                // 151: mica.agent.v1.Watch
-	(*EndWatch)(nil),             // 152: mica.agent.v1.EndWatch
-	(*WatchResult)(nil),          // 153: mica.agent.v1.WatchResult
-	(*Sighting)(nil),             // 154: mica.agent.v1.Sighting
-	(*Reply)(nil),                // 155: mica.agent.v1.Reply
-	(*Chunk)(nil),                // 156: mica.agent.v1.Chunk
-	(*Visitor)(nil),              // 157: mica.agent.v1.Visitor
-	(*TrustRequest)(nil),         // 158: mica.agent.v1.TrustRequest
-	(*TrustReply)(nil),           // 159: mica.agent.v1.TrustReply
-	(*CredentialsRequest)(nil),   // 160: mica.agent.v1.CredentialsRequest
-	(*RoleCredentials)(nil),      // 161: mica.agent.v1.RoleCredentials
-	(*ConnectKeysRequest)(nil),   // 162: mica.agent.v1.ConnectKeysRequest
-	(*ConnectKeysReply)(nil),     // 163: mica.agent.v1.ConnectKeysReply
-	(*CephRequest)(nil),          // 164: mica.agent.v1.CephRequest
-	(*MeterReport)(nil),          // 165: mica.agent.v1.MeterReport
-	nil,                          // 166: mica.agent.v1.Measurement.ValuesEntry
-	(*NUMANode_HugePages)(nil),   // 167: mica.agent.v1.NUMANode.HugePages
-	nil,                          // 168: mica.agent.v1.Balancer.AttributesEntry
-	nil,                          // 169: mica.agent.v1.Balancer.PeersEntry
-	nil,                          // 170: mica.agent.v1.Balancer.LogTokensEntry
-	(*Balancer_Listener)(nil),    // 171: mica.agent.v1.Balancer.Listener
-	(*Balancer_Route)(nil),       // 172: mica.agent.v1.Balancer.Route
-	(*Balancer_Rewrite)(nil),     // 173: mica.agent.v1.Balancer.Rewrite
-	(*Balancer_Condition)(nil),   // 174: mica.agent.v1.Balancer.Condition
-	(*Balancer_Share)(nil),       // 175: mica.agent.v1.Balancer.Share
-	(*Balancer_TargetGroup)(nil), // 176: mica.agent.v1.Balancer.TargetGroup
-	(*Balancer_Check)(nil),       // 177: mica.agent.v1.Balancer.Check
-	(*Balancer_Target)(nil),      // 178: mica.agent.v1.Balancer.Target
-	nil,                          // 179: mica.agent.v1.Balancer.Listener.AttributesEntry
-	nil,                          // 180: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	nil,                          // 181: mica.agent.v1.NodeStatus.TargetsEntry
-	(*NodeStatus_Health)(nil),    // 182: mica.agent.v1.NodeStatus.Health
-	nil,                          // 183: mica.agent.v1.Metadata.TagsEntry
-	nil,                          // 184: mica.agent.v1.Metadata.NoticesEntry
-	(*HoldSnapshots_Check)(nil),  // 185: mica.agent.v1.HoldSnapshots.Check
-	nil,                          // 186: mica.agent.v1.HeldSnapshots.DamageEntry
-	(*Mirror_Session)(nil),       // 187: mica.agent.v1.Mirror.Session
-	(*Mirror_Rule)(nil),          // 188: mica.agent.v1.Mirror.Rule
-	(*Mirror_Ports)(nil),         // 189: mica.agent.v1.Mirror.Ports
-	(*Encryption_Peer)(nil),      // 190: mica.agent.v1.Encryption.Peer
-	(*ReadFiles_Snapshot)(nil),   // 191: mica.agent.v1.ReadFiles.Snapshot
-	(*HostLoad_Sample)(nil),      // 192: mica.agent.v1.HostLoad.Sample
-	(*HostLoad_Guest)(nil),       // 193: mica.agent.v1.HostLoad.Guest
-	nil,                          // 194: mica.agent.v1.ConnectKeysReply.KeysEntry
-	nil,                          // 195: mica.agent.v1.ConnectKeysReply.StaplesEntry
-	(*MeterReport_Reading)(nil),  // 196: mica.agent.v1.MeterReport.Reading
-	nil,                          // 197: mica.agent.v1.MeterReport.Reading.BytesEntry
-	(*RecordSet)(nil),            // 198: mica.agent.v1.RecordSet
-	(*ProbeSettings)(nil),        // 199: mica.agent.v1.ProbeSettings
-	(*CPUCredits)(nil),           // 200: mica.agent.v1.CPUCredits
-	(*Identity)(nil),             // 201: mica.agent.v1.Identity
-	(*HostedZone)(nil),           // 202: mica.agent.v1.HostedZone
-	(*StatusCheck)(nil),          // 203: mica.agent.v1.StatusCheck
-	(*UseRepository)(nil),        // 204: mica.agent.v1.UseRepository
-	(*RepositoryCall)(nil),       // 205: mica.agent.v1.RepositoryCall
+	(*GatewaySubnet)(nil),        // 98: mica.agent.v1.GatewaySubnet
+	(*Members)(nil),              // 99: mica.agent.v1.Members
+	(*Remote)(nil),               // 100: mica.agent.v1.Remote
+	(*Group)(nil),                // 101: mica.agent.v1.Group
+	(*Neighbour)(nil),            // 102: mica.agent.v1.Neighbour
+	(*Rule)(nil),                 // 103: mica.agent.v1.Rule
+	(*Report)(nil),               // 104: mica.agent.v1.Report
+	(*KeptGuests)(nil),           // 105: mica.agent.v1.KeptGuests
+	(*KeptGuest)(nil),            // 106: mica.agent.v1.KeptGuest
+	(*HostStatus)(nil),           // 107: mica.agent.v1.HostStatus
+	(*PoolRepository)(nil),       // 108: mica.agent.v1.PoolRepository
+	(*EdgeStatus)(nil),           // 109: mica.agent.v1.EdgeStatus
+	(*BGPSession)(nil),           // 110: mica.agent.v1.BGPSession
+	(*HostDevice)(nil),           // 111: mica.agent.v1.HostDevice
+	(*BootDevice)(nil),           // 112: mica.agent.v1.BootDevice
+	(*NATStatus)(nil),            // 113: mica.agent.v1.NATStatus
+	(*BootStatus)(nil),           // 114: mica.agent.v1.BootStatus
+	(*AttachmentStatus)(nil),     // 115: mica.agent.v1.AttachmentStatus
+	(*Step)(nil),                 // 116: mica.agent.v1.Step
+	(*VolumeLabel)(nil),          // 117: mica.agent.v1.VolumeLabel
+	(*VolumeStatus)(nil),         // 118: mica.agent.v1.VolumeStatus
+	(*SnapshotStatus)(nil),       // 119: mica.agent.v1.SnapshotStatus
+	(*Command)(nil),              // 120: mica.agent.v1.Command
+	(*ReadFiles)(nil),            // 121: mica.agent.v1.ReadFiles
+	(*GuestListing)(nil),         // 122: mica.agent.v1.GuestListing
+	(*GuestFile)(nil),            // 123: mica.agent.v1.GuestFile
+	(*GuestFilesystem)(nil),      // 124: mica.agent.v1.GuestFilesystem
+	(*ReadTPM)(nil),              // 125: mica.agent.v1.ReadTPM
+	(*GuestExec)(nil),            // 126: mica.agent.v1.GuestExec
+	(*OpenGuestStream)(nil),      // 127: mica.agent.v1.OpenGuestStream
+	(*Screenshot)(nil),           // 128: mica.agent.v1.Screenshot
+	(*Diagnose)(nil),             // 129: mica.agent.v1.Diagnose
+	(*Survey)(nil),               // 130: mica.agent.v1.Survey
+	(*HostSurvey)(nil),           // 131: mica.agent.v1.HostSurvey
+	(*ReadLoad)(nil),             // 132: mica.agent.v1.ReadLoad
+	(*HostLoad)(nil),             // 133: mica.agent.v1.HostLoad
+	(*ReadVariables)(nil),        // 134: mica.agent.v1.ReadVariables
+	(*SetAside)(nil),             // 135: mica.agent.v1.SetAside
+	(*MoveRepository)(nil),       // 136: mica.agent.v1.MoveRepository
+	(*KeepState)(nil),            // 137: mica.agent.v1.KeepState
+	(*VerifySnapshot)(nil),       // 138: mica.agent.v1.VerifySnapshot
+	(*ListBlocks)(nil),           // 139: mica.agent.v1.ListBlocks
+	(*BlockList)(nil),            // 140: mica.agent.v1.BlockList
+	(*GetBlock)(nil),             // 141: mica.agent.v1.GetBlock
+	(*PutBlock)(nil),             // 142: mica.agent.v1.PutBlock
+	(*EndKept)(nil),              // 143: mica.agent.v1.EndKept
+	(*ConsoleOutput)(nil),        // 144: mica.agent.v1.ConsoleOutput
+	(*OpenConsole)(nil),          // 145: mica.agent.v1.OpenConsole
+	(*OpenScreen)(nil),           // 146: mica.agent.v1.OpenScreen
+	(*OpenTunnel)(nil),           // 147: mica.agent.v1.OpenTunnel
+	(*ExplainBoot)(nil),          // 148: mica.agent.v1.ExplainBoot
+	(*Probe)(nil),                // 149: mica.agent.v1.Probe
+	(*ProbeResult)(nil),          // 150: mica.agent.v1.ProbeResult
+	(*Counter)(nil),              // 151: mica.agent.v1.Counter
+	(*Watch)(nil),                // 152: mica.agent.v1.Watch
+	(*EndWatch)(nil),             // 153: mica.agent.v1.EndWatch
+	(*WatchResult)(nil),          // 154: mica.agent.v1.WatchResult
+	(*Sighting)(nil),             // 155: mica.agent.v1.Sighting
+	(*Reply)(nil),                // 156: mica.agent.v1.Reply
+	(*Chunk)(nil),                // 157: mica.agent.v1.Chunk
+	(*Visitor)(nil),              // 158: mica.agent.v1.Visitor
+	(*TrustRequest)(nil),         // 159: mica.agent.v1.TrustRequest
+	(*TrustReply)(nil),           // 160: mica.agent.v1.TrustReply
+	(*CredentialsRequest)(nil),   // 161: mica.agent.v1.CredentialsRequest
+	(*RoleCredentials)(nil),      // 162: mica.agent.v1.RoleCredentials
+	(*ConnectKeysRequest)(nil),   // 163: mica.agent.v1.ConnectKeysRequest
+	(*ConnectKeysReply)(nil),     // 164: mica.agent.v1.ConnectKeysReply
+	(*CephRequest)(nil),          // 165: mica.agent.v1.CephRequest
+	(*MeterReport)(nil),          // 166: mica.agent.v1.MeterReport
+	nil,                          // 167: mica.agent.v1.Measurement.ValuesEntry
+	(*NUMANode_HugePages)(nil),   // 168: mica.agent.v1.NUMANode.HugePages
+	nil,                          // 169: mica.agent.v1.Balancer.AttributesEntry
+	nil,                          // 170: mica.agent.v1.Balancer.PeersEntry
+	nil,                          // 171: mica.agent.v1.Balancer.LogTokensEntry
+	(*Balancer_Listener)(nil),    // 172: mica.agent.v1.Balancer.Listener
+	(*Balancer_Route)(nil),       // 173: mica.agent.v1.Balancer.Route
+	(*Balancer_Rewrite)(nil),     // 174: mica.agent.v1.Balancer.Rewrite
+	(*Balancer_Condition)(nil),   // 175: mica.agent.v1.Balancer.Condition
+	(*Balancer_Share)(nil),       // 176: mica.agent.v1.Balancer.Share
+	(*Balancer_TargetGroup)(nil), // 177: mica.agent.v1.Balancer.TargetGroup
+	(*Balancer_Check)(nil),       // 178: mica.agent.v1.Balancer.Check
+	(*Balancer_Target)(nil),      // 179: mica.agent.v1.Balancer.Target
+	nil,                          // 180: mica.agent.v1.Balancer.Listener.AttributesEntry
+	nil,                          // 181: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	nil,                          // 182: mica.agent.v1.NodeStatus.TargetsEntry
+	(*NodeStatus_Health)(nil),    // 183: mica.agent.v1.NodeStatus.Health
+	nil,                          // 184: mica.agent.v1.Metadata.TagsEntry
+	nil,                          // 185: mica.agent.v1.Metadata.NoticesEntry
+	(*HoldSnapshots_Check)(nil),  // 186: mica.agent.v1.HoldSnapshots.Check
+	nil,                          // 187: mica.agent.v1.HeldSnapshots.DamageEntry
+	(*Mirror_Session)(nil),       // 188: mica.agent.v1.Mirror.Session
+	(*Mirror_Rule)(nil),          // 189: mica.agent.v1.Mirror.Rule
+	(*Mirror_Ports)(nil),         // 190: mica.agent.v1.Mirror.Ports
+	(*Encryption_Peer)(nil),      // 191: mica.agent.v1.Encryption.Peer
+	(*ReadFiles_Snapshot)(nil),   // 192: mica.agent.v1.ReadFiles.Snapshot
+	(*HostLoad_Sample)(nil),      // 193: mica.agent.v1.HostLoad.Sample
+	(*HostLoad_Guest)(nil),       // 194: mica.agent.v1.HostLoad.Guest
+	nil,                          // 195: mica.agent.v1.ConnectKeysReply.KeysEntry
+	nil,                          // 196: mica.agent.v1.ConnectKeysReply.StaplesEntry
+	(*MeterReport_Reading)(nil),  // 197: mica.agent.v1.MeterReport.Reading
+	nil,                          // 198: mica.agent.v1.MeterReport.Reading.BytesEntry
+	(*RecordSet)(nil),            // 199: mica.agent.v1.RecordSet
+	(*RouterBox)(nil),            // 200: mica.agent.v1.RouterBox
+	(*ProbeSettings)(nil),        // 201: mica.agent.v1.ProbeSettings
+	(*CPUCredits)(nil),           // 202: mica.agent.v1.CPUCredits
+	(*VPNTunnelStatus)(nil),      // 203: mica.agent.v1.VPNTunnelStatus
+	(*Identity)(nil),             // 204: mica.agent.v1.Identity
+	(*HostedZone)(nil),           // 205: mica.agent.v1.HostedZone
+	(*StatusCheck)(nil),          // 206: mica.agent.v1.StatusCheck
+	(*UseRepository)(nil),        // 207: mica.agent.v1.UseRepository
+	(*RepositoryCall)(nil),       // 208: mica.agent.v1.RepositoryCall
 }
 var file_agent_proto_depIdxs = []int32{
 	10,  // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
-	166, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
+	167, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
 	20,  // 2: mica.agent.v1.FromAgent.hello:type_name -> mica.agent.v1.Hello
 	26,  // 3: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
-	103, // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
-	155, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
+	104, // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
+	156, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
 	23,  // 6: mica.agent.v1.FromAgent.inventory:type_name -> mica.agent.v1.Inventory
 	22,  // 7: mica.agent.v1.ToAgent.welcome:type_name -> mica.agent.v1.Welcome
 	28,  // 8: mica.agent.v1.ToAgent.update:type_name -> mica.agent.v1.Update
-	119, // 9: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
+	120, // 9: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
 	27,  // 10: mica.agent.v1.ToAgent.lease:type_name -> mica.agent.v1.Lease
 	17,  // 11: mica.agent.v1.ToAgent.redirect:type_name -> mica.agent.v1.Redirect
 	18,  // 12: mica.agent.v1.ToAgent.servers:type_name -> mica.agent.v1.Servers
@@ -17852,7 +17948,7 @@ var file_agent_proto_depIdxs = []int32{
 	19,  // 14: mica.agent.v1.Servers.servers:type_name -> mica.agent.v1.Server
 	21,  // 15: mica.agent.v1.Hello.nodes:type_name -> mica.agent.v1.NUMANode
 	25,  // 16: mica.agent.v1.Hello.history:type_name -> mica.agent.v1.History
-	167, // 17: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
+	168, // 17: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
 	25,  // 18: mica.agent.v1.Welcome.history:type_name -> mica.agent.v1.History
 	58,  // 19: mica.agent.v1.Inventory.volumes:type_name -> mica.agent.v1.Volume
 	24,  // 20: mica.agent.v1.Inventory.boots:type_name -> mica.agent.v1.LastBoot
@@ -17862,220 +17958,225 @@ var file_agent_proto_depIdxs = []int32{
 	30,  // 24: mica.agent.v1.Item.boot:type_name -> mica.agent.v1.Boot
 	58,  // 25: mica.agent.v1.Item.volume:type_name -> mica.agent.v1.Volume
 	84,  // 26: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
-	100, // 27: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
-	99,  // 28: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
+	101, // 27: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
+	100, // 28: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
 	45,  // 29: mica.agent.v1.Item.nat:type_name -> mica.agent.v1.NATGateway
 	90,  // 30: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
 	88,  // 31: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
-	98,  // 32: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
+	99,  // 32: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
 	92,  // 33: mica.agent.v1.Item.encryption:type_name -> mica.agent.v1.Encryption
 	91,  // 34: mica.agent.v1.Item.mirror:type_name -> mica.agent.v1.Mirror
 	42,  // 35: mica.agent.v1.Item.lan:type_name -> mica.agent.v1.LAN
-	101, // 36: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
-	198, // 37: mica.agent.v1.Item.record_set:type_name -> mica.agent.v1.RecordSet
+	102, // 36: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
+	199, // 37: mica.agent.v1.Item.record_set:type_name -> mica.agent.v1.RecordSet
 	76,  // 38: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
 	83,  // 39: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
 	81,  // 40: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
 	36,  // 41: mica.agent.v1.Item.template:type_name -> mica.agent.v1.Template
 	78,  // 42: mica.agent.v1.Item.incoming_replica:type_name -> mica.agent.v1.IncomingReplica
 	77,  // 43: mica.agent.v1.Item.held_disk:type_name -> mica.agent.v1.HeldDisk
-	0,   // 44: mica.agent.v1.Boot.want:type_name -> mica.agent.v1.Boot.Want
-	32,  // 45: mica.agent.v1.Boot.pinning:type_name -> mica.agent.v1.Pinning
-	41,  // 46: mica.agent.v1.Boot.interfaces:type_name -> mica.agent.v1.Interface
-	54,  // 47: mica.agent.v1.Boot.metadata:type_name -> mica.agent.v1.Metadata
-	59,  // 48: mica.agent.v1.Boot.guard:type_name -> mica.agent.v1.Guard
-	39,  // 49: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
-	40,  // 50: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
-	38,  // 51: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
-	111, // 52: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
-	31,  // 53: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
-	199, // 54: mica.agent.v1.Boot.probe_settings:type_name -> mica.agent.v1.ProbeSettings
-	200, // 55: mica.agent.v1.Boot.cpu_credits:type_name -> mica.agent.v1.CPUCredits
-	1,   // 56: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
-	34,  // 57: mica.agent.v1.Hardware.cpu_model:type_name -> mica.agent.v1.CPUModel
-	33,  // 58: mica.agent.v1.Hardware.peripherals:type_name -> mica.agent.v1.Peripherals
-	30,  // 59: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
-	58,  // 60: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
-	2,   // 61: mica.agent.v1.Disk.detach:type_name -> mica.agent.v1.Interface.Detach
-	44,  // 62: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
-	2,   // 63: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
-	42,  // 64: mica.agent.v1.Interface.lan:type_name -> mica.agent.v1.LAN
-	41,  // 65: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
-	50,  // 66: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
-	46,  // 67: mica.agent.v1.NATGateway.client_vpn:type_name -> mica.agent.v1.ClientVPN
-	51,  // 68: mica.agent.v1.NATGateway.service_link:type_name -> mica.agent.v1.ServiceLink
-	49,  // 69: mica.agent.v1.VPNConnectionList.connections:type_name -> mica.agent.v1.VPNConnection
-	168, // 70: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
-	171, // 71: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
-	176, // 72: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
-	169, // 73: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
-	170, // 74: mica.agent.v1.Balancer.log_tokens:type_name -> mica.agent.v1.Balancer.LogTokensEntry
-	181, // 75: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
-	183, // 76: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
-	56,  // 77: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
-	55,  // 78: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
-	184, // 79: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
-	201, // 80: mica.agent.v1.Metadata.identity:type_name -> mica.agent.v1.Identity
-	57,  // 81: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
-	70,  // 82: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
-	71,  // 83: mica.agent.v1.Volume.snapshot_at:type_name -> mica.agent.v1.PeerRepository
-	116, // 84: mica.agent.v1.Volume.label:type_name -> mica.agent.v1.VolumeLabel
-	70,  // 85: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
-	62,  // 86: mica.agent.v1.Volume.pool_move:type_name -> mica.agent.v1.PoolMove
-	60,  // 87: mica.agent.v1.Volume.file_server:type_name -> mica.agent.v1.FileServer
-	59,  // 88: mica.agent.v1.FileServer.guard:type_name -> mica.agent.v1.Guard
-	3,   // 89: mica.agent.v1.ChangePool.kind:type_name -> mica.agent.v1.ChangePool.Kind
-	71,  // 90: mica.agent.v1.CopySnapshots.from:type_name -> mica.agent.v1.PeerRepository
-	71,  // 91: mica.agent.v1.HoldSnapshots.from:type_name -> mica.agent.v1.PeerRepository
-	185, // 92: mica.agent.v1.HoldSnapshots.check:type_name -> mica.agent.v1.HoldSnapshots.Check
-	186, // 93: mica.agent.v1.HeldSnapshots.damage:type_name -> mica.agent.v1.HeldSnapshots.DamageEntry
-	82,  // 94: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
-	79,  // 95: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
-	71,  // 96: mica.agent.v1.Snapshot.to:type_name -> mica.agent.v1.PeerRepository
-	71,  // 97: mica.agent.v1.Snapshot.source_at:type_name -> mica.agent.v1.PeerRepository
-	76,  // 98: mica.agent.v1.HeldDisk.snapshot:type_name -> mica.agent.v1.Snapshot
-	58,  // 99: mica.agent.v1.HeldDisk.file:type_name -> mica.agent.v1.Volume
-	96,  // 100: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
-	89,  // 101: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
-	85,  // 102: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
-	87,  // 103: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
-	52,  // 104: mica.agent.v1.VPC.forwarders:type_name -> mica.agent.v1.Forwarder
-	95,  // 105: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
-	202, // 106: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
-	96,  // 107: mica.agent.v1.VPC.ipv6_only_subnets:type_name -> mica.agent.v1.Subnet
-	86,  // 108: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
-	86,  // 109: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
-	187, // 110: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
-	190, // 111: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
-	93,  // 112: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
-	97,  // 113: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
-	97,  // 114: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
-	102, // 115: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
-	102, // 116: mica.agent.v1.Group.ipv6_rules:type_name -> mica.agent.v1.Rule
-	89,  // 117: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
-	113, // 118: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
-	117, // 119: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
-	112, // 120: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
-	53,  // 121: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
-	118, // 122: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
-	37,  // 123: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
-	61,  // 124: mica.agent.v1.Report.file_servers:type_name -> mica.agent.v1.FileServerStatus
-	104, // 125: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
-	106, // 126: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
-	105, // 127: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
-	30,  // 128: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
-	58,  // 129: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
-	58,  // 130: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
-	35,  // 131: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
-	94,  // 132: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
-	43,  // 133: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
-	108, // 134: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
-	110, // 135: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
-	64,  // 136: mica.agent.v1.HostStatus.pools:type_name -> mica.agent.v1.Pool
-	65,  // 137: mica.agent.v1.HostStatus.drives:type_name -> mica.agent.v1.Drive
-	107, // 138: mica.agent.v1.HostStatus.pool_repositories:type_name -> mica.agent.v1.PoolRepository
-	109, // 139: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
-	4,   // 140: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
-	115, // 141: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
-	114, // 142: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
-	203, // 143: mica.agent.v1.BootStatus.status_check:type_name -> mica.agent.v1.StatusCheck
-	5,   // 144: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
-	6,   // 145: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
-	63,  // 146: mica.agent.v1.VolumeStatus.pool_move:type_name -> mica.agent.v1.PoolMoveStatus
-	7,   // 147: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
-	80,  // 148: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
-	143, // 149: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
-	144, // 150: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
-	147, // 151: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
-	148, // 152: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
-	151, // 153: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
-	152, // 154: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
-	142, // 155: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
-	138, // 156: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
-	140, // 157: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
-	141, // 158: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
-	135, // 159: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
-	136, // 160: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
-	137, // 161: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
-	145, // 162: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
-	133, // 163: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
-	146, // 164: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
-	47,  // 165: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
-	127, // 166: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
-	128, // 167: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
-	131, // 168: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
-	125, // 169: mica.agent.v1.Command.guest_exec:type_name -> mica.agent.v1.GuestExec
-	126, // 170: mica.agent.v1.Command.open_guest_stream:type_name -> mica.agent.v1.OpenGuestStream
-	204, // 171: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
-	205, // 172: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
-	134, // 173: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
-	72,  // 174: mica.agent.v1.Command.copy_snapshots:type_name -> mica.agent.v1.CopySnapshots
-	75,  // 175: mica.agent.v1.Command.remove_snapshots:type_name -> mica.agent.v1.RemoveSnapshots
-	73,  // 176: mica.agent.v1.Command.hold_snapshots:type_name -> mica.agent.v1.HoldSnapshots
-	124, // 177: mica.agent.v1.Command.read_tpm:type_name -> mica.agent.v1.ReadTPM
-	66,  // 178: mica.agent.v1.Command.change_pool:type_name -> mica.agent.v1.ChangePool
-	120, // 179: mica.agent.v1.Command.read_files:type_name -> mica.agent.v1.ReadFiles
-	164, // 180: mica.agent.v1.Command.ceph:type_name -> mica.agent.v1.CephRequest
-	129, // 181: mica.agent.v1.Command.survey:type_name -> mica.agent.v1.Survey
-	191, // 182: mica.agent.v1.ReadFiles.snapshots:type_name -> mica.agent.v1.ReadFiles.Snapshot
-	8,   // 183: mica.agent.v1.ReadFiles.want:type_name -> mica.agent.v1.ReadFiles.Want
-	122, // 184: mica.agent.v1.GuestListing.file:type_name -> mica.agent.v1.GuestFile
-	122, // 185: mica.agent.v1.GuestListing.entries:type_name -> mica.agent.v1.GuestFile
-	123, // 186: mica.agent.v1.GuestListing.filesystems:type_name -> mica.agent.v1.GuestFilesystem
-	125, // 187: mica.agent.v1.OpenGuestStream.exec:type_name -> mica.agent.v1.GuestExec
-	192, // 188: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
-	193, // 189: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
-	150, // 190: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
-	154, // 191: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
-	150, // 192: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
-	157, // 193: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
-	194, // 194: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
-	195, // 195: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
-	196, // 196: mica.agent.v1.MeterReport.readings:type_name -> mica.agent.v1.MeterReport.Reading
-	172, // 197: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
-	179, // 198: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
-	174, // 199: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
-	175, // 200: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
-	173, // 201: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	173, // 202: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	180, // 203: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	177, // 204: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
-	178, // 205: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
-	182, // 206: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
-	188, // 207: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
-	189, // 208: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
-	189, // 209: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
-	93,  // 210: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
-	197, // 211: mica.agent.v1.MeterReport.Reading.bytes:type_name -> mica.agent.v1.MeterReport.Reading.BytesEntry
-	15,  // 212: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
-	156, // 213: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
-	160, // 214: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
-	156, // 215: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
-	158, // 216: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
-	68,  // 217: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
-	162, // 218: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
-	9,   // 219: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
-	165, // 220: mica.agent.v1.Control.Meter:input_type -> mica.agent.v1.MeterReport
-	12,  // 221: mica.agent.v1.Control.PutLog:input_type -> mica.agent.v1.LogBatch
-	13,  // 222: mica.agent.v1.Control.ReadObject:input_type -> mica.agent.v1.ObjectData
-	13,  // 223: mica.agent.v1.Control.WriteObject:input_type -> mica.agent.v1.ObjectData
-	16,  // 224: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
-	156, // 225: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
-	161, // 226: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
-	156, // 227: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
-	159, // 228: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
-	69,  // 229: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
-	163, // 230: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
-	11,  // 231: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
-	11,  // 232: mica.agent.v1.Control.Meter:output_type -> mica.agent.v1.MeasureReply
-	14,  // 233: mica.agent.v1.Control.PutLog:output_type -> mica.agent.v1.Stored
-	13,  // 234: mica.agent.v1.Control.ReadObject:output_type -> mica.agent.v1.ObjectData
-	14,  // 235: mica.agent.v1.Control.WriteObject:output_type -> mica.agent.v1.Stored
-	224, // [224:236] is the sub-list for method output_type
-	212, // [212:224] is the sub-list for method input_type
-	212, // [212:212] is the sub-list for extension type_name
-	212, // [212:212] is the sub-list for extension extendee
-	0,   // [0:212] is the sub-list for field type_name
+	200, // 44: mica.agent.v1.Item.router_box:type_name -> mica.agent.v1.RouterBox
+	0,   // 45: mica.agent.v1.Boot.want:type_name -> mica.agent.v1.Boot.Want
+	32,  // 46: mica.agent.v1.Boot.pinning:type_name -> mica.agent.v1.Pinning
+	41,  // 47: mica.agent.v1.Boot.interfaces:type_name -> mica.agent.v1.Interface
+	54,  // 48: mica.agent.v1.Boot.metadata:type_name -> mica.agent.v1.Metadata
+	59,  // 49: mica.agent.v1.Boot.guard:type_name -> mica.agent.v1.Guard
+	39,  // 50: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
+	40,  // 51: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
+	38,  // 52: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
+	112, // 53: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
+	31,  // 54: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
+	201, // 55: mica.agent.v1.Boot.probe_settings:type_name -> mica.agent.v1.ProbeSettings
+	202, // 56: mica.agent.v1.Boot.cpu_credits:type_name -> mica.agent.v1.CPUCredits
+	1,   // 57: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
+	34,  // 58: mica.agent.v1.Hardware.cpu_model:type_name -> mica.agent.v1.CPUModel
+	33,  // 59: mica.agent.v1.Hardware.peripherals:type_name -> mica.agent.v1.Peripherals
+	30,  // 60: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
+	58,  // 61: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
+	2,   // 62: mica.agent.v1.Disk.detach:type_name -> mica.agent.v1.Interface.Detach
+	44,  // 63: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
+	2,   // 64: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
+	42,  // 65: mica.agent.v1.Interface.lan:type_name -> mica.agent.v1.LAN
+	41,  // 66: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
+	50,  // 67: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
+	46,  // 68: mica.agent.v1.NATGateway.client_vpn:type_name -> mica.agent.v1.ClientVPN
+	51,  // 69: mica.agent.v1.NATGateway.service_link:type_name -> mica.agent.v1.ServiceLink
+	49,  // 70: mica.agent.v1.VPNConnectionList.connections:type_name -> mica.agent.v1.VPNConnection
+	169, // 71: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
+	172, // 72: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
+	177, // 73: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
+	170, // 74: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
+	171, // 75: mica.agent.v1.Balancer.log_tokens:type_name -> mica.agent.v1.Balancer.LogTokensEntry
+	182, // 76: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
+	203, // 77: mica.agent.v1.NodeStatus.tunnels:type_name -> mica.agent.v1.VPNTunnelStatus
+	184, // 78: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
+	56,  // 79: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
+	55,  // 80: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
+	185, // 81: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
+	204, // 82: mica.agent.v1.Metadata.identity:type_name -> mica.agent.v1.Identity
+	57,  // 83: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
+	70,  // 84: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
+	71,  // 85: mica.agent.v1.Volume.snapshot_at:type_name -> mica.agent.v1.PeerRepository
+	117, // 86: mica.agent.v1.Volume.label:type_name -> mica.agent.v1.VolumeLabel
+	70,  // 87: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
+	62,  // 88: mica.agent.v1.Volume.pool_move:type_name -> mica.agent.v1.PoolMove
+	60,  // 89: mica.agent.v1.Volume.file_server:type_name -> mica.agent.v1.FileServer
+	59,  // 90: mica.agent.v1.FileServer.guard:type_name -> mica.agent.v1.Guard
+	3,   // 91: mica.agent.v1.ChangePool.kind:type_name -> mica.agent.v1.ChangePool.Kind
+	71,  // 92: mica.agent.v1.CopySnapshots.from:type_name -> mica.agent.v1.PeerRepository
+	71,  // 93: mica.agent.v1.HoldSnapshots.from:type_name -> mica.agent.v1.PeerRepository
+	186, // 94: mica.agent.v1.HoldSnapshots.check:type_name -> mica.agent.v1.HoldSnapshots.Check
+	187, // 95: mica.agent.v1.HeldSnapshots.damage:type_name -> mica.agent.v1.HeldSnapshots.DamageEntry
+	82,  // 96: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
+	79,  // 97: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
+	71,  // 98: mica.agent.v1.Snapshot.to:type_name -> mica.agent.v1.PeerRepository
+	71,  // 99: mica.agent.v1.Snapshot.source_at:type_name -> mica.agent.v1.PeerRepository
+	76,  // 100: mica.agent.v1.HeldDisk.snapshot:type_name -> mica.agent.v1.Snapshot
+	58,  // 101: mica.agent.v1.HeldDisk.file:type_name -> mica.agent.v1.Volume
+	96,  // 102: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
+	89,  // 103: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
+	85,  // 104: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
+	87,  // 105: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
+	52,  // 106: mica.agent.v1.VPC.forwarders:type_name -> mica.agent.v1.Forwarder
+	98,  // 107: mica.agent.v1.VPC.gateway_subnet:type_name -> mica.agent.v1.GatewaySubnet
+	95,  // 108: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
+	205, // 109: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
+	96,  // 110: mica.agent.v1.VPC.ipv6_only_subnets:type_name -> mica.agent.v1.Subnet
+	86,  // 111: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
+	86,  // 112: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
+	188, // 113: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
+	191, // 114: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
+	93,  // 115: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
+	97,  // 116: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
+	97,  // 117: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
+	96,  // 118: mica.agent.v1.GatewaySubnet.subnet:type_name -> mica.agent.v1.Subnet
+	100, // 119: mica.agent.v1.GatewaySubnet.leg:type_name -> mica.agent.v1.Remote
+	103, // 120: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
+	103, // 121: mica.agent.v1.Group.ipv6_rules:type_name -> mica.agent.v1.Rule
+	89,  // 122: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
+	114, // 123: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
+	118, // 124: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
+	113, // 125: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
+	53,  // 126: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
+	119, // 127: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
+	37,  // 128: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
+	61,  // 129: mica.agent.v1.Report.file_servers:type_name -> mica.agent.v1.FileServerStatus
+	105, // 130: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
+	107, // 131: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
+	106, // 132: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
+	30,  // 133: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
+	58,  // 134: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
+	58,  // 135: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
+	35,  // 136: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
+	94,  // 137: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
+	43,  // 138: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
+	109, // 139: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
+	111, // 140: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
+	64,  // 141: mica.agent.v1.HostStatus.pools:type_name -> mica.agent.v1.Pool
+	65,  // 142: mica.agent.v1.HostStatus.drives:type_name -> mica.agent.v1.Drive
+	108, // 143: mica.agent.v1.HostStatus.pool_repositories:type_name -> mica.agent.v1.PoolRepository
+	110, // 144: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
+	4,   // 145: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
+	116, // 146: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
+	115, // 147: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
+	206, // 148: mica.agent.v1.BootStatus.status_check:type_name -> mica.agent.v1.StatusCheck
+	5,   // 149: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
+	6,   // 150: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
+	63,  // 151: mica.agent.v1.VolumeStatus.pool_move:type_name -> mica.agent.v1.PoolMoveStatus
+	7,   // 152: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
+	80,  // 153: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
+	144, // 154: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
+	145, // 155: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
+	148, // 156: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
+	149, // 157: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
+	152, // 158: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
+	153, // 159: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
+	143, // 160: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
+	139, // 161: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
+	141, // 162: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
+	142, // 163: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
+	136, // 164: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
+	137, // 165: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
+	138, // 166: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
+	146, // 167: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
+	134, // 168: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
+	147, // 169: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
+	47,  // 170: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
+	128, // 171: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
+	129, // 172: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
+	132, // 173: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
+	126, // 174: mica.agent.v1.Command.guest_exec:type_name -> mica.agent.v1.GuestExec
+	127, // 175: mica.agent.v1.Command.open_guest_stream:type_name -> mica.agent.v1.OpenGuestStream
+	207, // 176: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
+	208, // 177: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
+	135, // 178: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
+	72,  // 179: mica.agent.v1.Command.copy_snapshots:type_name -> mica.agent.v1.CopySnapshots
+	75,  // 180: mica.agent.v1.Command.remove_snapshots:type_name -> mica.agent.v1.RemoveSnapshots
+	73,  // 181: mica.agent.v1.Command.hold_snapshots:type_name -> mica.agent.v1.HoldSnapshots
+	125, // 182: mica.agent.v1.Command.read_tpm:type_name -> mica.agent.v1.ReadTPM
+	66,  // 183: mica.agent.v1.Command.change_pool:type_name -> mica.agent.v1.ChangePool
+	121, // 184: mica.agent.v1.Command.read_files:type_name -> mica.agent.v1.ReadFiles
+	165, // 185: mica.agent.v1.Command.ceph:type_name -> mica.agent.v1.CephRequest
+	130, // 186: mica.agent.v1.Command.survey:type_name -> mica.agent.v1.Survey
+	192, // 187: mica.agent.v1.ReadFiles.snapshots:type_name -> mica.agent.v1.ReadFiles.Snapshot
+	8,   // 188: mica.agent.v1.ReadFiles.want:type_name -> mica.agent.v1.ReadFiles.Want
+	123, // 189: mica.agent.v1.GuestListing.file:type_name -> mica.agent.v1.GuestFile
+	123, // 190: mica.agent.v1.GuestListing.entries:type_name -> mica.agent.v1.GuestFile
+	124, // 191: mica.agent.v1.GuestListing.filesystems:type_name -> mica.agent.v1.GuestFilesystem
+	126, // 192: mica.agent.v1.OpenGuestStream.exec:type_name -> mica.agent.v1.GuestExec
+	193, // 193: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
+	194, // 194: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
+	151, // 195: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
+	155, // 196: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
+	151, // 197: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
+	158, // 198: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
+	195, // 199: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
+	196, // 200: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
+	197, // 201: mica.agent.v1.MeterReport.readings:type_name -> mica.agent.v1.MeterReport.Reading
+	173, // 202: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
+	180, // 203: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
+	175, // 204: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
+	176, // 205: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
+	174, // 206: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	174, // 207: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	181, // 208: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	178, // 209: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
+	179, // 210: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
+	183, // 211: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
+	189, // 212: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
+	190, // 213: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
+	190, // 214: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
+	93,  // 215: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
+	198, // 216: mica.agent.v1.MeterReport.Reading.bytes:type_name -> mica.agent.v1.MeterReport.Reading.BytesEntry
+	15,  // 217: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
+	157, // 218: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
+	161, // 219: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
+	157, // 220: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
+	159, // 221: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
+	68,  // 222: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
+	163, // 223: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
+	9,   // 224: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
+	166, // 225: mica.agent.v1.Control.Meter:input_type -> mica.agent.v1.MeterReport
+	12,  // 226: mica.agent.v1.Control.PutLog:input_type -> mica.agent.v1.LogBatch
+	13,  // 227: mica.agent.v1.Control.ReadObject:input_type -> mica.agent.v1.ObjectData
+	13,  // 228: mica.agent.v1.Control.WriteObject:input_type -> mica.agent.v1.ObjectData
+	16,  // 229: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
+	157, // 230: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
+	162, // 231: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
+	157, // 232: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
+	160, // 233: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
+	69,  // 234: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
+	164, // 235: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
+	11,  // 236: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
+	11,  // 237: mica.agent.v1.Control.Meter:output_type -> mica.agent.v1.MeasureReply
+	14,  // 238: mica.agent.v1.Control.PutLog:output_type -> mica.agent.v1.Stored
+	13,  // 239: mica.agent.v1.Control.ReadObject:output_type -> mica.agent.v1.ObjectData
+	14,  // 240: mica.agent.v1.Control.WriteObject:output_type -> mica.agent.v1.Stored
+	229, // [229:241] is the sub-list for method output_type
+	217, // [217:229] is the sub-list for method input_type
+	217, // [217:217] is the sub-list for extension type_name
+	217, // [217:217] is the sub-list for extension extendee
+	0,   // [0:217] is the sub-list for field type_name
 }
 
 func init() { file_agent_proto_init() }
@@ -18087,6 +18188,7 @@ func file_agent_proto_init() {
 	file_guest_health_proto_init()
 	file_guest_identity_proto_init()
 	file_repository_proto_init()
+	file_router_proto_init()
 	file_agent_proto_msgTypes[6].OneofWrappers = []any{
 		(*FromAgent_Hello)(nil),
 		(*FromAgent_Heartbeat)(nil),
@@ -18124,9 +18226,10 @@ func file_agent_proto_init() {
 		(*Item_Template)(nil),
 		(*Item_IncomingReplica)(nil),
 		(*Item_HeldDisk)(nil),
+		(*Item_RouterBox)(nil),
 	}
 	file_agent_proto_msgTypes[21].OneofWrappers = []any{}
-	file_agent_proto_msgTypes[110].OneofWrappers = []any{
+	file_agent_proto_msgTypes[111].OneofWrappers = []any{
 		(*Command_ConsoleOutput)(nil),
 		(*Command_OpenConsole)(nil),
 		(*Command_Explain)(nil),
@@ -18169,7 +18272,7 @@ func file_agent_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_agent_proto_rawDesc), len(file_agent_proto_rawDesc)),
 			NumEnums:      9,
-			NumMessages:   189,
+			NumMessages:   190,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

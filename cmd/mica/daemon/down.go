@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/hostagent/network/balancer"
 	"github.com/micacloud/mica/hostagent/network/bgp"
 	"github.com/micacloud/mica/hostagent/network/clientvpn"
+	"github.com/micacloud/mica/hostagent/network/sitevpn"
 	"github.com/micacloud/mica/hostagent/storage/fileserver"
 	"github.com/micacloud/mica/netplane/kernel"
 )
@@ -81,6 +82,7 @@ func removeNetworks(ctx context.Context, cfg *settings.Config, k *kernel.Kernel)
 		fileserver.Servers{RunDir: cfg.RunDir}.StopAll(),
 		balancer.Sweep(cfg.RunDir, none),
 		clientvpn.Sweep(cfg.RunDir, none),
+		sitevpn.Sweep(cfg.RunDir, none),
 		bgp.Stop(cfg.RunDir),
 		k.Cleanup(ctx),
 	)

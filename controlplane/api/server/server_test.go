@@ -171,7 +171,7 @@ func TestChain(t *testing.T) {
 		{"another service", account + " eu-central-1 s3", importA, 400, "UnsupportedOperation"},
 		{"no action", who, "Version=2016-11-15", 400, "MissingAction"},
 		{"an action AWS lacks", who, "Action=MakeCoffee", 400, "InvalidAction"},
-		{"an action we lack", who, "Action=CreateVpnConnection", 400, "UnsupportedOperation"},
+		{"an action we lack", who, "Action=CreateVpnConcentrator", 400, "UnsupportedOperation"},
 		{"two actions", who, "Action=DescribeKeyPairs&Action=DescribeKeyPairs", 400, "MalformedQueryString"},
 		{"an unknown parameter", who, importA + "&Color=red", 400, "UnknownParameter"},
 		{"a missing one", who, "Action=ImportKeyPair&KeyName=a", 400, "MissingParameter"},

@@ -44,7 +44,7 @@ func TestFind(t *testing.T) {
 		code    string
 	}{
 		{EC2, "CreateKeyPair", ""},
-		{EC2, "CreateVpnConnection", "UnsupportedOperation"},
+		{EC2, "CreateVpnConcentrator", "UnsupportedOperation"},
 		{EC2, "GetCallerIdentity", "InvalidAction"}, // STS's, not EC2's
 		{STS, "GetCallerIdentity", ""},
 		{STS, "AssumeRoleWithSAML", "UnsupportedOperation"},
@@ -62,7 +62,7 @@ func TestFind(t *testing.T) {
 			t.Errorf("%.20s: an error of %d bytes repeats the input", c.name, len(err.Error()))
 		}
 	}
-	if _, err := r.Find(EC2, "CreateVpnConnection"); !strings.Contains(err.Error(), "CreateVpnConnection") {
+	if _, err := r.Find(EC2, "CreateVpnConcentrator"); !strings.Contains(err.Error(), "CreateVpnConcentrator") {
 		t.Errorf("%v does not name the action", err)
 	}
 }
@@ -174,7 +174,7 @@ func TestCoverage(t *testing.T) {
 	page := string(Coverage(testRegistry()))
 	ec2, sts := len(EC2.Operations), len(STS.Operations)
 	for _, row := range []string{
-		"| RebootInstances | implemented |", "| CreateKeyPair | partial: ppk |", "| CreateVpnConnection | unsupported |", "| GetCallerIdentity | implemented |",
+		"| RebootInstances | implemented |", "| CreateKeyPair | partial: ppk |", "| CreateVpnConcentrator | unsupported |", "| GetCallerIdentity | implemented |",
 		fmt.Sprintf("| ec2 | 1 | 1 | %d | %d | %d |", len(EC2.Empty), ec2-2-len(EC2.Empty), ec2), "| DescribeIpams | always empty |",
 		fmt.Sprintf("| sts | 1 | 0 | 0 | %d | %d |", sts-1, sts),
 	} {

@@ -122,6 +122,7 @@ var Routes = slices.Concat(reads(
 	"instances/*/host-keys", "instances/*/outside-ipv6", "jobs", "joining", "lans", "log/recent", "maintenance/plan", "members",
 	"members/*/removal", "name-checks", "offerings", "outlook", "overview", "path", "peer-copies", "pools", "prices", "quotas", "quotas/requests",
 	"rebalancing", "rebalancing/plan", "replication", "seal-keys", "self-tests/*", "sso", "sso/tests/*", "status", "strays", "tokens", "upgrade",
+	"vpn-connections",
 	"volumes/*/move", "cloud-settings", "cloud-settings/*", "replication/*", "clock",
 	"hosts/*/pools/*/plan", "hosts/*/volumes", "imports", "self-tests/*/report", "volume-moves", "volumes/*/move-plan",
 	"sites", "sites/*", "sites/*/copies", "sites/*/jobs/*", "site-loss",

@@ -1,5 +1,5 @@
 // Package recipe has the operations of several API calls that the mica command and the web console share: a launch,
-// a VPC with its parts, and a Client VPN endpoint.
+// a VPC with its parts, a Client VPN endpoint, and a link to another site.
 //
 // A recipe takes a client, its options, and a function that receives its progress and may be nil. If a step fails or
 // the context ends, the recipe removes what it has created. Its error names each resource that it could not remove.

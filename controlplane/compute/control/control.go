@@ -14,6 +14,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/compute/balancing"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/compute/routerbox"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/reconcile"
@@ -60,6 +61,8 @@ func (c *Control) Loops() []reconcile.Loop {
 		{Name: "load balancer node", Keys: reconcile.Rows(store.BalancerNodes, nil), Do: reconcileNetworkNode},
 		{Name: "VPC endpoint node", Keys: reconcile.Rows(store.EndpointNodes, nil), Do: reconcileNetworkNode},
 		{Name: "Client VPN target network", Keys: reconcile.Rows(store.ClientVPNNodes, nil), Do: reconcileNetworkNode},
+		{Name: "router box", Keys: reconcile.Rows(store.RouterBoxes, nil),
+			Do: whenDue("MoveRouterBox", routerbox.Due, func(tx *store.Tx, id string, _ time.Time) error { return routerbox.Sync(tx, id) })},
 		{Name: "mount target", Keys: reconcile.Rows(store.MountTargets, nil), Do: reconcileNetworkNode},
 		{Name: "file system", Keys: reconcile.Rows(store.FileSystems, nil), Do: c.reconcileFileSystem},
 		{Name: "target", Keys: reconcile.Rows(store.Targets, nil), Hint: hintTarget, Interval: time.Minute,

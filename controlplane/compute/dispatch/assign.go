@@ -48,6 +48,8 @@ func (a *assigner) addSource(of source) bool {
 		}
 	case sourceNetworkNode:
 		return a.addNetworkNode(of.id)
+	case sourceRouterBox:
+		return a.addRouterBox(of.id)
 	case sourceStray:
 		return a.needStrayNetworks(of.id)
 	case sourceSnapshot:

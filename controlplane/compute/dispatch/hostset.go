@@ -85,6 +85,9 @@ func (s *assignmentCache) addHost(host string, as interfaceForm) *hostAssignment
 			s.markDirty(h.cellFor(source{sourceNetworkNode, g.ID}))
 		}
 	}
+	for b := range store.RouterBoxesByHost.All(s.view, host) {
+		s.markDirty(h.cellFor(source{sourceRouterBox, b.ID}))
+	}
 	for x := range store.StraysByHost.All(s.view, host) {
 		s.markDirty(h.cellFor(source{sourceStray, x.ID}))
 	}

@@ -28,6 +28,7 @@ const (
 	sourceBoots                          // an instance's boots (its runs) on the host
 	sourceVolume                         // a volume with a file on the host
 	sourceNetworkNode                    // a NAT gateway, load balancer node or other network service that the host runs
+	sourceRouterBox                      // a gateway that the host runs
 	sourceStray                          // a guest that the host has but the database does not know
 	sourceSnapshot                       // a snapshot that the host must create
 	sourceExport                         // an image that the host must export to a bucket
@@ -45,6 +46,7 @@ func sourcesOf(x store.Write) iter.Seq2[string, source] {
 			!slices.ContainsFunc(lifecycle.NodesByHost, func(index *store.Index[*model.NetworkNode]) bool {
 				return !eachVersion(index.Table(), x, func(g *model.NetworkNode) bool { return yield(g.Host, source{sourceNetworkNode, g.ID}) })
 			}) &&
+			eachVersion(store.RouterBoxes, x, func(b *model.RouterBox) bool { return yield(b.Host, source{sourceRouterBox, b.ID}) }) &&
 			eachVersion(store.Strays, x, func(s *model.Stray) bool { return yield(s.Host, source{sourceStray, s.ID}) }) &&
 			eachVersion(store.Snapshots, x, func(s *model.Snapshot) bool {
 				return !slices.ContainsFunc(s.BusyHosts(), func(h string) bool {

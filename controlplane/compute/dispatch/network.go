@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/compute/routerbox"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -126,8 +127,8 @@ func (a *assigner) routeTableOf(s *model.Subnet) *model.RouteTable {
 }
 
 // routes returns a subnet's IPv4 or IPv6 routes, except the "local" routes to the VPC's own addresses. A route to a
-// prefix list (a named set of CIDR blocks) becomes one route for each block, and those routes come last. gateways
-// contains the IDs of the VPC's internet gateways.
+// prefix list (a named set of CIDR blocks) becomes one route for each block, and those routes come next. Propagated routes
+// come last, because the first route for a destination wins. gateways contains the IDs of the VPC's internet gateways.
 func (a *assigner) routes(s *model.Subnet, gateways map[string]bool, ipv6 bool) []*agentpb.Route {
 	table := a.routeTableOf(s)
 	if table == nil {
@@ -140,7 +141,7 @@ func (a *assigner) routes(s *model.Subnet, gateways map[string]bool, ipv6 bool) 
 			continue
 		}
 
-		target := a.routeTarget(r.Target, gateways)
+		target := a.routeTarget(s.VPC, r.Target, gateways)
 		if ipv6 {
 			target = a.ipv6RouteTarget(s, r.Target, gateways)
 		}
@@ -155,16 +156,23 @@ func (a *assigner) routes(s *model.Subnet, gateways map[string]bool, ipv6 bool) 
 			}
 		}
 	}
-	return append(out, listed...)
+
+	out = append(out, listed...)
+	if !ipv6 {
+		for _, r := range routerbox.Propagated(a.r, table) {
+			out = append(out, &agentpb.Route{Destination: r.Destination.String(), Target: a.vpnGatewayTarget(s.VPC, r.Target)})
+		}
+	}
+	return out
 }
 
 // internetTarget is how hosts name the target of a route to the VPC's internet gateway.
 const internetTarget = "igw"
 
 // routeTarget returns a route's target as hosts identify it: "igw" for the VPC's internet gateway, the interface of a
-// NAT gateway, or the ID of an interface or a peering. Any other target, such as a deleted gateway, becomes
-// "blackhole", which drops the packets.
-func (a *assigner) routeTarget(id string, gateways map[string]bool) string {
+// NAT gateway or a virtual private gateway, or the ID of an interface or a peering. Any other target, such as a deleted
+// gateway, becomes "blackhole", which drops the packets.
+func (a *assigner) routeTarget(vpc, id string, gateways map[string]bool) string {
 	switch {
 	case gateways[id]:
 		return internetTarget
@@ -172,6 +180,8 @@ func (a *assigner) routeTarget(id string, gateways map[string]bool) string {
 		if g := store.NATGateways.Get(a.r, id); g != nil && nodeShouldRun(g) {
 			return g.Interface
 		}
+	case strings.HasPrefix(id, "vgw-"):
+		return a.vpnGatewayTarget(vpc, id)
 	case strings.HasPrefix(id, "eni-"), strings.HasPrefix(id, "pcx-"):
 		return id
 	}

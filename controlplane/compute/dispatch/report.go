@@ -85,6 +85,10 @@ func (s *Server) reportWrites(ses *session, r *agentpb.Report) (out []func(*stor
 		})
 	}
 	for _, n := range r.Nodes {
+		if ids.Valid(ids.VPNGateway, n.Id) {
+			out = append(out, func(tx *store.Tx) error { return ReportRouterBox(tx, host, n) })
+			continue
+		}
 		if ids.Valid(ids.ClientVPNAssoc, n.Id) {
 			out = append(out, func(tx *store.Tx) error { return lifecycle.ReportVPN(tx, host, n.Id, n.Failure) })
 			continue

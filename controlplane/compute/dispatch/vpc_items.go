@@ -27,6 +27,7 @@ func (a *assigner) vpcItem(id string) *agentpb.Item {
 	acls, aclOf := a.acls(id, v.DualStack())
 	out.Acls, out.Ipv6Cidrs = acls, toStrings(v.IPv6CIDRs())
 	out.Forwarders = a.forwarders(id)
+	out.GatewaySubnet = a.gatewaySubnet(id)
 
 	gateways := map[string]bool{}
 	for g := range store.InternetGatewaysByVPC.All(a.r, id) {

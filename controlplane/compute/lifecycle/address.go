@@ -69,10 +69,10 @@ func IsPublicAddressAssignable(tx *store.Tx, pool netip.Prefix, a netip.Addr) bo
 	return !a.Less(addressAt(pool, reservedAtPoolStart)) && a.Less(last) && isPublicAddressFree(tx, a)
 }
 
-// isPublicAddressFree reports whether a public address is unused: no interface, Elastic IP, Client VPN endpoint or
+// isPublicAddressFree reports whether a public address is unused: no interface, Elastic IP, VPN or
 // stray guest has it. A stray guest runs on a host although the cluster's database does not assign it there.
 func isPublicAddressFree(tx *store.Tx, a netip.Addr) bool {
-	return !store.ClientVPNEndpointsByPublic.Has(tx, a.String()) &&
+	return !store.ClientVPNEndpointsByPublic.Has(tx, a.String()) && !store.VPNConnectionsByPublic.Has(tx, a.String()) &&
 		store.StraysByPublic.First(tx, a.String()) == nil && store.InterfacesByPublic.First(tx, a.String()) == nil && store.ElasticIPsByPublic.First(tx, a.String()) == nil
 }
 

@@ -180,7 +180,7 @@ func adoptPublicAddresses(tx *store.Tx, n *model.Interface) (notes []string) {
 		}
 		other, eip := store.InterfacesByPublic.First(tx, public.String()), store.ElasticIPsByPublic.First(tx, public.String())
 		switch {
-		case store.ClientVPNEndpointsByPublic.Has(tx, public.String()),
+		case store.ClientVPNEndpointsByPublic.Has(tx, public.String()), store.VPNConnectionsByPublic.Has(tx, public.String()),
 			other != nil && other.ID != n.ID, eip != nil && eip.Interface != n.ID && (eip.Interface != "" || eip.Account != n.Account):
 			notes = append(notes, fmt.Sprintf("%s: its public address %s is now used by another resource", n.ID, public))
 			*public = netip.Addr{}

@@ -5,6 +5,7 @@ import (
 	"net/netip"
 	"slices"
 
+	"github.com/micacloud/mica/controlplane/compute/routerbox"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/net/addrset"
@@ -61,7 +62,7 @@ func routedTo(r store.Reader, subnet *model.Subnet, target string) (routed addrs
 	// A longer prefix overrides a shorter one. Of equal prefixes, the first counts.
 	var ours, others [129][]netip.Prefix
 	seen := map[netip.Prefix]bool{}
-	for _, route := range table.Routes {
+	for _, route := range routerbox.AllRoutes(r, table) {
 		for _, p := range prefixesOf(r, cmp.Or(route.Destination, route.IPv6Destination), route.PrefixList) {
 			switch {
 			case seen[p]:

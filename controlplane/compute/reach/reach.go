@@ -14,7 +14,7 @@ import (
 
 // Query asks whether a packet gets from a source to a destination.
 type Query struct {
-	Source      string // i-..., eni-... or igw-...
+	Source      string // i-..., eni-..., igw-..., or vpn-... for the other site of a VPN connection
 	Destination string // the same; empty with an address in Header
 	// Header describes the packet. An omitted port or address may have any value, except that the source port defaults
 	// to EphemeralPort.
@@ -23,7 +23,8 @@ type Query struct {
 	IPv6 bool `json:",omitempty"`
 	// PrivateOutside lets private outside addresses, such as those of a LAN, through a gateway, as hosts do. EC2's analysis refuses them.
 	PrivateOutside bool `json:"-"`
-	// CheckState blocks a path at an instance that is neither running nor pending. Without it, only the configuration counts.
+	// CheckState blocks a path at an instance that is neither running nor pending, and at a tunnel that is down.
+	// Without it, only the configuration counts.
 	CheckState bool `json:"-"`
 }
 
@@ -71,11 +72,12 @@ func refused(code, id string) model.Reachability {
 	return model.Reachability{Obstacles: []model.Obstacle{{Code: code, Hop: model.Hop{ID: id}}}}
 }
 
-// end is one end of a walk: an interface, or an internet gateway.
+// end is one end of a walk: an interface, an internet gateway, or another site.
 type end struct {
 	eni     *model.Interface
 	gateway *model.InternetGateway
 	vpn     *model.ClientVPNEndpoint // with eni: the clients of this endpoint
+	site    *model.VPNConnection     // the other site of this connection
 }
 
 // find resolves an ID to an end, or returns an explanation code.
@@ -92,6 +94,8 @@ func find(r store.Reader, id string) (end, string) {
 		return end{gateway: g}, ""
 	case strings.HasPrefix(id, "cvpn-endpoint-"):
 		return vpnEnd(r, id)
+	case strings.HasPrefix(id, "vpn-"):
+		return siteEnd(r, id)
 	case strings.HasPrefix(id, "eni-"):
 		if i := store.Interfaces.Get(r, id); i != nil {
 			return interfaceEnd(i)
@@ -174,6 +178,9 @@ func addressesOf(r store.Reader, of, other end, destination bool) []netip.Addr {
 			}
 		}
 		return of.eni.PrivateIPs()
+	}
+	if of.site != nil {
+		return siteAddresses(r, of.site, other)
 	}
 	out := []netip.Addr{someone}
 	if other.eni == nil {

@@ -3,6 +3,7 @@ package reach
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -12,11 +13,14 @@ import (
 // leg and begin another. The reply must return to the beginning of each leg, but it need not take the same routers.
 type leg struct {
 	header  model.Header
-	from    *model.Interface // nil if the leg begins at gateway
+	from    *model.Interface // nil if the leg begins at gateway or at site
 	gateway string
+	site    string           // a VPN connection
 	to      *model.Interface // nil if the leg ends at a gateway
 	peering string           // the connection that it crosses, if any
 	routers []string         // the interfaces that passed the request on, and therefore track the connection
+	// crossing is the router box that it passes through, if any.
+	crossing *crossing
 }
 
 func (w *walker) begin(l leg) { w.legs = append(w.legs, &l) }
@@ -40,6 +44,9 @@ func (w *walker) subnetOf(i *model.Interface) *model.Subnet { return store.Subne
 // reply follows the reply along one leg.
 func (w *walker) reply(l *leg) bool {
 	h := l.header.Back()
+	if l.to == nil && l.crossing != nil {
+		return w.replyFromSite(l)
+	}
 	if l.to == nil { // a gateway delivers straight to the owner of the address
 		return w.acl(w.subnetOf(l.from), h, false)
 	}
@@ -55,7 +62,10 @@ func (w *walker) reply(l *leg) bool {
 		}
 
 		here := routeHop(w.r, subnet, h)
-		if l.gateway != "" || l.peering != "" || w.leadsStraightTo(l.from, here.Route) {
+		if l.site != "" && strings.HasPrefix(here.Route.Target, "vgw-") {
+			return w.replyToSite(l, here)
+		}
+		if l.gateway != "" || l.peering != "" || (l.from != nil && w.leadsStraightTo(l.from, here.Route)) {
 			return w.replyDirectly(l, here)
 		}
 
@@ -70,7 +80,7 @@ func (w *walker) reply(l *leg) bool {
 		if router.Subnet != subnet.ID && !w.acl(w.subnetOf(router), h, false) {
 			return false
 		}
-		if router.ID == l.from.ID {
+		if l.from != nil && router.ID == l.from.ID {
 			return true
 		}
 

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/micacloud/mica/controlplane/compute/routerbox"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
@@ -25,9 +26,12 @@ type walker struct {
 
 func (w *walker) run(from end, h model.Header) model.Reachability {
 	done := false
-	if from.gateway != nil {
+	switch {
+	case from.gateway != nil:
 		done = w.enter(from.gateway, h)
-	} else {
+	case from.site != nil:
+		done = w.fromSite(from.site, h)
+	default:
 		w.begin(leg{from: from.eni, header: h})
 		done = (from.vpn == nil || w.throughVPN(from, h)) && w.leave(from.eni, h, from.eni)
 	}
@@ -153,7 +157,7 @@ func (w *walker) route(i *model.Interface, subnet *model.Subnet, h model.Header,
 	case "eigw":
 		return w.toEgressOnly(i, route.Target, here)
 	case "vgw":
-		return w.toVPNGateway(route.Target, here)
+		return w.toGateway(here)
 	case "nat":
 		return w.throughNAT(route.Target, here)
 	case "pcx":
@@ -222,6 +226,9 @@ func (w *walker) toInternet(i *model.Interface, id string, here model.Hop) bool 
 
 // beyond follows a packet that has left through a gateway.
 func (w *walker) beyond(gate model.Hop) bool {
+	if w.to.site != nil {
+		return w.stop("NO_POSSIBLE_DESTINATION", gate)
+	}
 	if w.to.eni == nil {
 		return w.to.gateway == nil || w.to.gateway.ID == gate.ID || w.stop("NO_POSSIBLE_DESTINATION", gate)
 	}
@@ -287,7 +294,7 @@ func (w *walker) arrive(vpc string, h model.Header, from *model.Subnet, origin *
 
 // arrivedAt reports whether an interface is the packet's destination.
 func (w *walker) arrivedAt(i *model.Interface, h model.Header) bool {
-	if w.to.eni == nil && w.to.gateway == nil {
+	if w.to == (end{}) {
 		return Owns(i, h.Destination)
 	}
 	return w.to.eni != nil && w.to.eni.ID == i.ID
@@ -353,7 +360,7 @@ func routeFor(r store.Reader, subnet *model.Subnet, to netip.Addr) (table *model
 		return nil, best
 	}
 	bits := -1
-	for _, route := range table.Routes {
+	for _, route := range routerbox.AllRoutes(r, table) {
 		for _, p := range prefixesOf(r, cmp.Or(route.Destination, route.IPv6Destination), route.PrefixList) {
 			if p.Contains(to) && p.Bits() > bits {
 				best, bits = route, p.Bits()

@@ -184,5 +184,7 @@ type roots struct {
 		InternetGateway recipe.InternetGatewayOptions `json:"internet-gateway"`
 		NATGateway      recipe.NATGatewayOptions      `json:"nat-gateway"`
 		VPN             recipe.VPNOptions             `json:"vpn"`
+		Link            recipe.LinkOptions            `json:"vpn-link"`
+		Unlink          recipe.LinkID                 `json:"vpn-unlink"`
 	}
 }

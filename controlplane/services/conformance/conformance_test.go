@@ -196,7 +196,7 @@ func furnish(t testing.TB, db store.DB, vcpus int) {
 		}
 		for _, name := range []string{"1", "2", "3", "4"} {
 			if err := store.Hosts.Put(tx, &model.Host{ID: "host-" + name, Region: region, Zone: zone, Name: name, Arch: "x86_64", VCPUs: vcpus, MemoryMiB: vcpus * 4096, Hypervisor: "sim", Accel: "sim", Disks: 26,
-				Features: []string{model.FeatureMirroring, model.FeatureFileSystems}, Up: true, UpChanged: tx.Now()}); err != nil {
+				Features: []string{model.FeatureMirroring, model.FeatureFileSystems, model.FeatureVPNIPsec}, Up: true, UpChanged: tx.Now()}); err != nil {
 				return err
 			}
 		}

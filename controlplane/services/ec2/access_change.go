@@ -11,6 +11,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/vpc"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -31,6 +32,12 @@ func (r *accessOf) changeKeys(in wire.Input) {
 		return
 	case *gen.ModifyClientVpnEndpointRequest:
 		r.modifiedClientVPNKeys(in)
+	case *gen.CreateVpnConnectionRequest:
+		r.forEachTunnel(vpc.RequestedVPNConnection(in))
+	case *gen.ModifyVpnConnectionRequest:
+		r.forEachTunnel(ownRow(r, store.VPNConnections, ptr.Val(in.VpnConnectionId)))
+	case *gen.ModifyVpnTunnelOptionsRequest:
+		r.forEachTunnel(vpc.ModifiedVPNConnection(r.Call, in))
 	case *gen.ModifyVolumeRequest:
 		r.modifiedVolumeKeys(in)
 	case *gen.ModifySnapshotAttributeRequest:

@@ -26,6 +26,7 @@ var unsetKeys = map[string]string{
 	"ec2:VpcePrivateDns*":                "these options are for VPC Lattice endpoints, which are not supported",
 	"ec2:DirectoryArn":                   "Client VPN endpoints authenticate only with certificates",
 	"ec2:SamlProviderArn":                "Client VPN endpoints authenticate only with certificates",
+	"ec2:InsideTunnelIpv6Cidr":           "VPN tunnels carry only IPv4",
 	"ec2:ProductCode":                    "images have no product codes",
 	"ec2:ManagedResourceOperator":        "no service provider manages resources in an account",
 	"ec2:CapacityReservationFleet":       "Capacity Reservation Fleets are not supported",

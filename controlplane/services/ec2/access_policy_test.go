@@ -66,6 +66,10 @@ func TestDenyOnConditionKeysHolds(t *testing.T) {
 	root := newPolicyCloud(t)
 	const byTemplate = `RunInstances {$run,"LaunchTemplate":{"LaunchTemplateName":"web"}%s}`
 	const share = `ModifySnapshotAttribute {"SnapshotId":"$plain","Attribute":"createVolumePermission","OperationType":"add","UserId":[%s]}`
+	const ikev2 = `{"IKEVersion":[{"Value":"ikev2"}]}`
+	const connect = `CreateVpnConnection {"Type":"ipsec.1","VpnGatewayId":"$vgw","CustomerGatewayId":"$cgw","Options":{"TunnelOptions":[%s]}}`
+	root.Vars["vgw"] = root.Do(`CreateVpnGateway {"Type":"ipsec.1"}`).Get("VpnGateway.VpnGatewayId")
+	root.Vars["cgw"] = root.Do(`CreateCustomerGateway {"Type":"ipsec.1"}`).Get("CustomerGateway.CustomerGatewayId")
 	for _, x := range []struct{ condition, denied, allowed string }{
 		{"StringEquals ec2:InstanceMarketType spot", `RunInstances {$run,"LaunchTemplate":{"LaunchTemplateName":"admin"}}`, fmt.Sprintf(byTemplate, "")},
 		{"StringEquals ec2:InstanceMarketType on-demand", fleetOf("admin", "on-demand"), fleetOf("web", "spot")},
@@ -98,6 +102,7 @@ func TestDenyOnConditionKeysHolds(t *testing.T) {
 		{"ArnLike ec2:NewInstanceProfile arn:aws:iam::*:instance-profile/admin",
 			`AssociateIamInstanceProfile {"InstanceId":"$instance","IamInstanceProfile":{"Name":"admin"}}`, ""},
 		{"StringEquals ec2:VpcID $vpc", `CreateSecurityGroup {"GroupName":"web","GroupDescription":"web"}`, ""},
+		{"ForAnyValue:StringEquals ec2:IKEVersions ikev1", fmt.Sprintf(connect, ikev2), fmt.Sprintf(connect, ikev2+","+ikev2)},
 	} {
 		f := strings.Fields(x.condition)
 		user := root.User(allowEverything, servicetest.DenyIf(f[0], f[1], f[2]))

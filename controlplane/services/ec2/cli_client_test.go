@@ -29,7 +29,7 @@ func TestEveryActionByCLI(t *testing.T) {
 		for h := range store.Hosts.List(tx) {
 			by := *h
 			by.Firmware = []string{model.FirmwareUEFI, model.FirmwareVariables}
-			by.Features = append([]string{model.FeatureMirroring}, h.Features...)
+			by.Features = append([]string{model.FeatureMirroring, model.FeatureVPNIPsec}, h.Features...)
 			err = errors.Join(err, store.Hosts.Put(tx, &by))
 		}
 		return err

@@ -34,6 +34,11 @@ var deletions = map[string]deletion{
 		ok[gen.DeleteVpnGatewayResult](c, "DeleteVpnGateway", "VpnGatewayId", id)
 		return id
 	}},
+	"DescribeVpnConnections": {"VpnConnectionId.1", "deleted", false, func(c *cloud) string {
+		id := withSite(c).connect()
+		ok[gen.DeleteVpnConnectionResult](c, "DeleteVpnConnection", "VpnConnectionId", id)
+		return id
+	}},
 	"DescribeVpcEndpoints": {"VpcEndpointId.1", "deleted", false, func(c *cloud) string {
 		vpc := c.vpc("10.0.0.0/16")
 		id := *ok[gen.CreateVpcEndpointResult](c, "CreateVpcEndpoint", "VpcId", vpc, "ServiceName", "com.amazonaws."+region+".s3").VpcEndpoint.VpcEndpointId

@@ -55,9 +55,6 @@ func TestVPNGateway(t *testing.T) {
 	wantFilters(t, spare, find, "state=available")
 	wantFilters(t, g, find, "state=deleted")
 	c.fails("InvalidVpnGatewayID.NotFound", g, "AttachVpnGateway", "VpnGatewayId", g, "VpcId", w)
-
-	c.fails("UnsupportedOperation", "CreateVpnConnection", "CreateVpnConnection")
-	c.fails("InvalidVpnConnectionID.NotFound", "", "DescribeVpnConnections", "VpnConnectionId.1", "vpn-0123456789abcdef0")
 }
 
 func TestVPNGatewayRoutes(t *testing.T) {

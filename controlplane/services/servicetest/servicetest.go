@@ -54,7 +54,9 @@ func NewDB(t testing.TB) *store.Memory {
 		return errors.Join(err,
 			store.Images.Put(tx, &model.Image{ID: Image, Owned: model.Owned{Account: Operator, Region: Region}, Name: "debian", Digest: "00", VirtualBytes: 1 << 30, Arch: "x86_64", RootDevice: "/dev/xvda", State: "available", BootMode: "legacy-bios", Public: true, SnapshotID: "snap-0123456789abcdef0"}),
 			store.Hosts.Put(tx, &model.Host{ID: "host-1", Name: "host-1", Region: Region, Zone: Zone, Arch: "x86_64", VCPUs: 256, MemoryMiB: 1 << 20, Disks: 26, Up: true, UpChanged: tx.Now(),
-				Features: []string{model.FeatureFileSystems}}))
+				Features: []string{
+					model.FeatureFileSystems, model.FeatureRouterBoxes, model.FeatureVPNWireGuard, model.FeatureVPNIPsec, model.FeatureVPNBGP,
+				}}))
 	})
 	require.NoError(t, err)
 	return db

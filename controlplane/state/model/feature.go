@@ -82,6 +82,12 @@ const (
 	// FeatureRouters: the host carries the traffic of router instances on other hosts, and checks both network ACLs of
 	// each packet that it routes.
 	FeatureRouters = "routers"
+	// FeatureRouterBoxes: the agent runs gateways, and sends its guests' packets to gateways on other hosts.
+	FeatureRouterBoxes = "router-boxes"
+	// The host has WireGuard, strongSwan or BIRD for the tunnels of VPN connections.
+	FeatureVPNWireGuard = "vpn-wireguard"
+	FeatureVPNIPsec     = "vpn-ipsec"
+	FeatureVPNBGP       = "vpn-bgp"
 	// FeatureAmazonFirmware: a guest's SMBIOS can name EC2 as the vendor of its firmware.
 	FeatureAmazonFirmware = "amazon-firmware"
 )

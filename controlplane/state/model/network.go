@@ -104,7 +104,7 @@ type RouteTable struct {
 	Subnets map[string]string // association id by subnet
 	Routes  []Route
 	Tags    Tags
-	// Propagating has the ids of the virtual private gateways that may add routes. They never have any to add.
+	// Propagating has the ids of the virtual private gateways that add their routes. Those routes are not stored.
 	Propagating []string `since:"9"`
 }
 

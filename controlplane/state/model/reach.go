@@ -56,6 +56,7 @@ const (
 	HopInternet   = "internet-gateway"
 	HopEgressOnly = "egress-only-internet-gateway"
 	HopVPNGateway = "vpn-gateway"
+	HopVPN        = "vpn-connection"
 	HopNAT        = "nat-gateway"
 	HopPeering    = "vpc-peering-connection"
 )

@@ -59,7 +59,7 @@ func newCloud(t *testing.T) *cloud {
 		h.Repository, h.Transfers, h.Features = "repository", true, []string{
 			model.FeatureFileSystems, model.FeatureBalancer, model.FeaturePrivateLink, model.FeatureVPCEndpoints, model.FeatureClientVPN, model.FeatureMirroring,
 			model.FeatureHostedZones, model.FeatureIPv6, model.FeatureSavedMemory, model.FeatureGuestAgent, model.FeatureGuestExec,
-			model.FeatureInstanceStore,
+			model.FeatureInstanceStore, model.FeatureRouterBoxes, model.FeatureVPNIPsec,
 		}
 		for n := range 30 { // enough to leave empty ones for Dedicated Hosts
 			h.ID = fmt.Sprintf("host-%d", n+1)

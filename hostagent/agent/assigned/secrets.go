@@ -63,6 +63,14 @@ func secretsIn(item *agentpb.Item) (out []*[]byte) {
 	if v := item.GetNat().GetClientVpn(); len(v.GetKey()) > 0 {
 		out = append(out, &v.Key)
 	}
+	for _, t := range item.GetRouterBox().GetTunnels() {
+		if w := t.GetWireguard(); w != nil {
+			out = append(out, &w.PrivateKey, &w.PresharedKey)
+		}
+		if ipsec := t.GetIpsec(); ipsec != nil {
+			out = append(out, &ipsec.PresharedKey)
+		}
+	}
 	for _, l := range item.GetNat().GetBalancer().GetListeners() {
 		for i := range l.Certificates {
 			out = append(out, &l.Certificates[i])

@@ -9,6 +9,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/micacloud/mica/internal/crypto/seal"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -53,5 +54,27 @@ func TestUserDataIsSealed(t *testing.T) {
 	again = &Set{opts: Options{Path: plain.opts.Path, Keys: keys}}
 	if err := again.load(); err != nil || string(again.Boot(instance).GetMetadata().GetUserData()) != "planted" {
 		t.Errorf("of before there was a key: %v", err)
+	}
+}
+
+func TestTunnelKeysAreSealed(t *testing.T) {
+	key := []byte("planted")
+	item := &agentpb.Item{Key: "box/vgw-1", Value: &agentpb.Item_RouterBox{RouterBox: &agentpb.RouterBox{Tunnels: []*agentpb.VPNTunnel{
+		{Engine: &agentpb.VPNTunnel_Wireguard{Wireguard: &agentpb.VPNTunnel_WireGuard{PrivateKey: key, PresharedKey: key}}},
+		{Engine: &agentpb.VPNTunnel_Ipsec{Ipsec: &agentpb.VPNTunnel_IPsec{PresharedKey: key}}},
+	}}}}
+
+	options := Options{Path: filepath.Join(t.TempDir(), "assignments"), Keys: seal.New()}
+	_, err := (&Set{opts: options}).Apply(&agentpb.Update{Complete: true, Seq: 1, Put: []*agentpb.Item{item}})
+	require.NoError(t, err)
+
+	if text, err := os.ReadFile(options.Path); err != nil || bytes.Contains(text, key) {
+		t.Errorf("the file has a key, or is missing: %v", err)
+	}
+
+	restarted := &Set{opts: options}
+	require.NoError(t, restarted.load())
+	if got := restarted.Item(item.Key); !proto.Equal(got, item) {
+		t.Errorf("read back: %v", got)
 	}
 }

@@ -104,7 +104,7 @@ func run(ctx context.Context, cfg Config, h *host) []Check {
 		h.bridges, h.portLock, h.tunnels, h.taps, h.sets, h.bridgeFilter, h.forwarding,
 		h.iptables, h.layer2Filters, h.ipv6Filters, h.forwardPolicy, h.otherFirewalls, h.ownNetworks,
 		h.ports, h.incomingPorts, h.tunnelPort, h.publicPool, h.tailscale, h.vpcOverlap, h.wayOut,
-		h.mirroring, h.bgpSessions, h.openVPN, h.ipv6Outside,
+		h.mirroring, h.bgpSessions, h.openVPN, h.siteVPN, h.ipv6Outside,
 		h.hostDevices,
 		h.dataDirPath, h.freeDisk, h.setAside, h.fsyncTime, h.clock,
 		h.denials, h.diskErrors, h.raid, h.hungCards,

@@ -18,7 +18,7 @@ var (
 
 	// ourPrograms matches the beginning of a profile, an SELinux type or a command's name: those of guests, of libvirt, and of
 	// the programs that Mica runs.
-	ourPrograms = regexp.MustCompile(`^(libvirt|s?virt|qemu|swtpm|mica|haproxy|openvpn|bird|ganesha|ceph|radosgw|smartctl|wg$|wireguard)`)
+	ourPrograms = regexp.MustCompile(`^(libvirt|s?virt|qemu|swtpm|mica|haproxy|openvpn|charon|bird|ganesha|ceph|radosgw|smartctl|wg$|wireguard)`)
 
 	// namesDomain matches the profile of a domain, and the directory of its TPM.
 	namesDomain = regexp.MustCompile(`(?:libvirt-|/swtpm/)(` + uuid.String() + `)`)

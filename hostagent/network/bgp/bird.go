@@ -113,9 +113,13 @@ func (b bird) start(ctx context.Context, host systemd.Host) (err error) {
 	}
 }
 
-// query sends a command to BIRD, and returns the lines of the reply without their status codes.
-func (b bird) query(command string) ([]string, error) {
-	c, err := b.Dial(socketFile)
+// query sends a command to Mica's BIRD.
+func (b bird) query(command string) ([]string, error) { return Query(b.Daemon, socketFile, command) }
+
+// Query sends a command to the BIRD whose control socket is in a daemon's directory. It returns the lines of the reply
+// without their status codes, or ErrNotRunning.
+func Query(daemon child.Daemon, socket, command string) ([]string, error) {
+	c, err := daemon.Dial(socket)
 	if errors.Is(err, os.ErrNotExist) || errors.Is(err, unix.ECONNREFUSED) {
 		return nil, ErrNotRunning
 	} else if err != nil {

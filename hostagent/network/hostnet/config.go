@@ -70,7 +70,7 @@ type Config struct {
 	// ReportNATs is told which NAT gateways are working or deleted, each time the host's network has been configured.
 	ReportNATs func([]*agentpb.NATStatus)
 	// ReportNode receives the status of the load balancer or VPN server at the network interface eni, and nil when that
-	// stops running on this host.
+	// stops running on this host. For a router box, eni is the box's ID.
 	ReportNode func(eni string, s *agentpb.NodeStatus)
 	// StatusChanged is called when the host should report its status without waiting for the next interval.
 	StatusChanged func()

@@ -23,8 +23,9 @@ type environment struct {
 	noVNIMatch    bool          // the kernel's firewall cannot match the network ID (VNI) in a VXLAN tunnel packet
 	outside6      plan.Outside6 // how guests reach outside networks over IPv6
 
-	carriedMTU int            // the largest guest packet that reaches other hosts without fragmentation
-	throttled  []netip.Prefix // public addresses whose new connections are dropped, because they have too many
+	carriedMTU int             // the largest guest packet that reaches other hosts without fragmentation
+	throttled  []netip.Prefix  // public addresses whose new connections are dropped, because they have too many
+	upTunnels  map[string]bool // the IDs of the VPN tunnels that are up
 }
 
 // addTo adds the environment and the operator's settings to the plan's input.
@@ -35,6 +36,7 @@ func (s environment) addTo(input *plan.Host, c *Config) {
 	input.ClusterAddresses = append(input.ClusterAddresses, s.storage...)
 	input.NoLockedPorts, input.NoVNIMatch = s.noLockedPorts, s.noVNIMatch
 	input.CarriedMTU, input.Throttled = s.carriedMTU, s.throttled
+	MarkUpTunnels(input, s.upTunnels)
 }
 
 // refreshEnvironment rereads the host's environment, unless it was read recently. Rereading it for every plan would

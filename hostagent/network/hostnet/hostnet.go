@@ -27,6 +27,7 @@ import (
 	"github.com/micacloud/mica/hostagent/network/dns"
 	"github.com/micacloud/mica/hostagent/network/imds"
 	"github.com/micacloud/mica/hostagent/network/ntp"
+	"github.com/micacloud/mica/hostagent/network/sitevpn"
 	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/base/failpoint"
 	"github.com/micacloud/mica/netplane/kernel"
@@ -66,6 +67,7 @@ type Network struct {
 
 	outside6  atomic.Pointer[outside6]       // the host's IPv6 connectivity outside the cloud; nil until it is first read
 	throttled atomic.Pointer[[]netip.Prefix] // addresses that may open no new outside connections
+	outdated  atomic.Bool                    // an input of the plan other than the assignments has changed
 
 	encryption encryptionState // the state of the encryption of traffic between hosts
 
@@ -114,6 +116,12 @@ func (n *Network) Changed() {
 	case n.wake <- struct{}{}:
 	default:
 	}
+}
+
+// replan tells Run that the plan has changed although the assignments have not. It does not wait.
+func (n *Network) replan() {
+	n.outdated.Store(true)
+	n.Changed()
 }
 
 // Run applies the assignments after each change and at each full check, until ctx ends.
@@ -184,7 +192,7 @@ func (n *Network) waitForWork(ctx context.Context) (all bool) {
 		if !backoff.Sleep(ctx, debounceDelay) {
 			return false
 		}
-		if !n.upToDate() { // Apply, called for a starting guest, may have applied the change already
+		if !n.upToDate() || n.outdated.Load() { // Apply, called for a starting guest, may have applied the change already
 			return false
 		}
 	}
@@ -207,6 +215,11 @@ func (n *Network) apply(ctx context.Context, all bool) error {
 		return err
 	}
 	n.env.throttled = n.throttledAddresses()
+
+	// Clear the flag first, so that a tunnel that changes during this call causes another one.
+	n.outdated.Store(false)
+	n.env.upTunnels = sitevpn.UpTunnels(n.cfg.RunDir)
+
 	n.lans.valid = n.lans.valid && !all
 	n.encryption.recheck = n.encryption.recheck || all
 
@@ -277,6 +290,7 @@ func (n *Network) enforce(ctx context.Context, v assigned.View, p *planResult, d
 		n.cfg.Log.Warn("cannot stop a load balancer node", "err", err)
 	}
 	n.sweepVPNs(wanted)
+	n.sweepBoxes(wanted)
 
 	failpoint.Hit("network.before")
 	n.applyEncryption(ctx, assignedEncryption(v.Current()))

@@ -107,6 +107,10 @@ func networkInput(set *assigned.Set, prefix string, pool netip.Prefix, bootEnded
 		}
 	})
 
+	set.Each("box/", func(item *agentpb.Item) {
+		host.RouterBoxes = append(host.RouterBoxes, in.routerBox(item.GetRouterBox()))
+	})
+
 	for _, id := range order {
 		host.VPCs = append(host.VPCs, *in.vpcs[id])
 	}
@@ -152,6 +156,7 @@ func (r *parser) vpc(v *agentpb.VPC) *plan.VPC {
 	for _, s := range v.AllSubnets() {
 		out.Subnets = append(out.Subnets, r.subnet(s))
 	}
+	r.addGatewaySubnet(out, v.GatewaySubnet)
 	for _, l := range v.Acls {
 		out.ACLs = append(out.ACLs, r.acl(l))
 	}

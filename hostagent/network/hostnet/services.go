@@ -35,6 +35,9 @@ func (n *Network) wantedServices(input plan.Host) map[string]func(context.Contex
 		}
 
 		for _, s := range v.Subnets {
+			if s.Gateway {
+				continue
+			}
 			seg := dhcp.Segment{VPCID: v.ID, SubnetID: s.ID, Device: plan.BridgeName(s.ID)}
 			out["dhcp/"+s.ID] = func(ctx context.Context) error { return n.dhcp.Serve(ctx, seg) }
 			if s.CIDR6.IsValid() && !input.NoIPv6 { // the key includes the IPv6 range, so a new range restarts the service
@@ -56,6 +59,10 @@ func (n *Network) wantedServices(input plan.Host) map[string]func(context.Contex
 		}
 
 		n.imds.Changed(v.ID)
+	}
+
+	for _, box := range input.RouterBoxes {
+		out["box/"+box.ID] = func(ctx context.Context) error { return n.serveBox(ctx, box.ID) }
 	}
 	return out
 }

@@ -21,7 +21,7 @@ import (
 type Simulated struct {
 	cfg                Config
 	wake               chan struct{} // tells Run that the assignments have changed
-	reportedInterfaces []string      // the interface IDs of the load balancers and VPN servers whose status was last reported
+	reportedInterfaces []string      // the IDs of the router boxes, and of the interfaces of load balancers and VPN servers, whose status was last reported
 }
 
 // NewSimulated returns the network of a simulated host, which stores its state on cfg.Disk.
@@ -108,7 +108,7 @@ func (n *Simulated) Watch(context.Context, probe.Watch) (ProbeWatch, error) {
 // reportNodes tells the control plane that this host's load balancers and VPN servers (its nodes) work, and that all
 // load balancer targets are healthy. It withdraws the status of nodes that no longer exist.
 func (n *Simulated) reportNodes() {
-	var now []string
+	now := n.reportBoxes()
 	for _, node := range n.cfg.Set.NATs() {
 		if node.Balancer == nil && node.ClientVpn == nil {
 			continue

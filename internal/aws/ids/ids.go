@@ -22,6 +22,7 @@ const (
 	RouteTableAssoc   = "rtbassoc"
 	InternetGateway   = "igw"
 	VPNGateway        = "vgw"
+	VPNConnection     = "vpn"
 	ClientVPN         = "cvpn-endpoint"
 	ClientVPNAssoc    = "cvpn-assoc"
 	LAN               = "op" // an Outpost

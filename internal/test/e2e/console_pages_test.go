@@ -166,6 +166,7 @@ func (m *Mica) createOneOfEverything() string {
 	m.CLI("class", "create", "demo", "--budget", "20")
 	m.CLI("class", "import", "demo", dir+"/roster.csv", "--yes")
 	m.CLI("vpn", "add", "demo", "--output", filepath.Join(dir, "demo.ovpn"))
+	m.CLI("vpn", "link", "demo", "--network", "192.168.10.0/24")
 	m.CLI("snapshot", instance, "demo")
 	m.CLI("clone", instance, "copy")
 
@@ -201,7 +202,7 @@ func TestConsoleSearch(t *testing.T) {
 
 	o := newOwner(t, m)
 	found := kinds(o.Browser, "dem")
-	core := []string{"instance", "instance snapshot", "key pair", "Elastic IP", "bucket", "user", "role", "class", "student", "account"}
+	core := []string{"instance", "instance snapshot", "key pair", "Elastic IP", "bucket", "user", "role", "class", "student", "account", "VPN connection"}
 	for _, kind := range append(core, fixtures.Lines("search")...) {
 		if !slices.Contains(found, kind) {
 			t.Errorf("search finds no %s, only %q", kind, found)

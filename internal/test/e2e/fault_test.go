@@ -146,7 +146,7 @@ func TestRefusedCallsChangeNothing(t *testing.T) {
 		params []string
 	}{
 		{"InvalidAction", "NoSuchAction", nil},
-		{"UnsupportedOperation", "CreateVpnConnection", nil},
+		{"UnsupportedOperation", "CreateVpnConcentrator", nil},
 		{"UnknownParameter", "DescribeVpcs", []string{"Nonsense", "1"}},
 		{"MissingParameter", "RunInstances", []string{"MinCount", "1", "MaxCount", "1"}},
 		{"InvalidAMIID.NotFound", "RunInstances", []string{"ImageId", "ami-0123456789abcdef0", "InstanceType", "t3.nano", "MinCount", "1", "MaxCount", "1"}},

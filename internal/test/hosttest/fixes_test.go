@@ -69,6 +69,10 @@ var sandboxFaults = []fault{
 		name: "network_programs", remedies: "install-iproute2 install-iptables install-ebtables install-ipset",
 		cause: "apt-get remove iproute2 iptables ebtables arptables ipset",
 	},
+	{
+		name: "strongswan_plugins", remedies: "install-strongswan",
+		cause: "apt-get install --no-install-recommends charon-systemd; apt-get remove libstrongswan-standard-plugins libcharon-extra-plugins",
+	},
 	{name: "nft_program", remedies: "install-nft", flags: cluster, cause: nftChain + "in '{ type filter hook input priority 0; }'; apt-get remove nftables"},
 	{
 		name: "settings", remedies: "enable-forwarding share-kvm start-libvirt allow-search delete-apparmor-rule add-apparmor-rules route-pool",

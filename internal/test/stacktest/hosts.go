@@ -8,6 +8,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/compute/balancing"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/compute/routerbox"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
@@ -20,6 +21,7 @@ var hostFeatures = []string{
 	model.FeatureGuestAgent, model.FeatureHardware, model.FeatureHostedZones, model.FeatureIPv6, model.FeatureInstanceStore,
 	model.FeatureAmazonFirmware, model.FeatureKeptHardware, model.FeaturePeripherals, model.FeaturePrivateLink, model.FeatureSavedMemory,
 	model.FeatureVPCEndpoints, model.FeatureWindows,
+	model.FeatureRouterBoxes, model.FeatureVPNBGP, model.FeatureVPNIPsec, model.FeatureVPNWireGuard,
 }
 
 // addHosts adds a host to each zone.
@@ -58,7 +60,7 @@ func (c *Cloud) runHosts(ctx context.Context) {
 		reported = c.DB.Stale().Version()
 		err := c.DB.Update(ctx, store.Meta{Action: "Report"}, func(tx *store.Tx) (err error) {
 			for h := range store.Hosts.List(tx) {
-				err = errors.Join(err, reportDisks(tx, h.ID), reportGuests(tx, h.ID), reportNodes(tx, h.ID))
+				err = errors.Join(err, reportDisks(tx, h.ID), reportGuests(tx, h.ID), reportNodes(tx, h.ID), reportTunnels(tx, h.ID))
 			}
 			return err
 		})
@@ -122,6 +124,21 @@ func reportNodes(tx *store.Tx, host string) (err error) {
 			err = errors.Join(err, lifecycle.ReportNetworkNode(tx, host, n.ID, n.State == model.NATDeleting),
 				balancing.ReportNode(tx, host, balancing.NodeReport{ID: n.ID, Targets: targets}))
 		}
+	}
+	return err
+}
+
+// reportTunnels reports that the tunnels of all VPN connections run, and wait for their peers.
+func reportTunnels(tx *store.Tx, host string) (err error) {
+	tunnels := map[string]model.VPNTunnelStatus{}
+	for c := range store.VPNConnections.List(tx) {
+		for index := range c.Tunnels {
+			tunnels[routerbox.TunnelID(c.ID, index)] = model.VPNTunnelStatus{Running: true}
+		}
+	}
+
+	for box := range store.RouterBoxesByHost.All(tx, host) {
+		err = errors.Join(err, routerbox.Report(tx, host, box.ID, tunnels))
 	}
 	return err
 }

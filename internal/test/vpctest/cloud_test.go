@@ -96,7 +96,10 @@ func (c *cloud) addHosts() {
 		for n := range c.hosts {
 			h := first
 			h.ID, h.Name, h.Underlay = hostID(n), hostID(n), underlayOf(n)
-			h.Features = []string{model.FeatureIPv6, model.FeatureRouters}
+			h.Features = []string{
+				model.FeatureIPv6, model.FeatureRouters,
+				model.FeatureRouterBoxes, model.FeatureVPNWireGuard, model.FeatureVPNIPsec, model.FeatureVPNBGP,
+			}
 			errs = append(errs, store.Hosts.Put(tx, &h))
 		}
 		return errors.Join(errs...)

@@ -4,5 +4,7 @@
 // kernel, with network namespaces as hosts and guests. Real packets must then agree with `mica explain path`: as the
 // guests were placed, after migrations and moved addresses, and with all guests on one host.
 //
+// The tests of VPN connections use the same hosts, with real engines and a plain peer in another namespace.
+//
 // MICA_SEEDS sets the number of seeds, and MICA_FIRST_SEED the first one.
 package vpctest

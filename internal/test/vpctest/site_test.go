@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/dispatch"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/hostagent/network/hostnet"
+	"github.com/micacloud/mica/hostagent/network/sitevpn"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/netplane/kernel"
 	"github.com/micacloud/mica/netplane/kernel/netns"
@@ -35,12 +36,17 @@ type site struct {
 	machines []*machine
 	// servers has the services of each guest, and those of the outside under nil.
 	servers map[*guest]*server
+	// editInput, if it is set, changes the input of a host's plan.
+	editInput func(host int, input *plan.Host)
 }
 
 type machine struct {
 	prefix    string
 	namespace string
 	kernel    *kernel.Kernel
+	runDir    string
+	boxes     map[string]*sitevpn.Box // by gateway ID
+	desired   plan.Desired            // the last plan
 }
 
 var sites atomic.Int32
@@ -133,7 +139,7 @@ func (s *site) ip(namespace string, commands ...string) {
 
 func (s *site) addMachine(n int) {
 	m := &machine{prefix: fmt.Sprintf("%s%c", s.prefix, 'x'+n)}
-	m.namespace = m.prefix + "-host"
+	m.namespace, m.runDir = m.prefix+"-host", s.t.TempDir()
 	s.createNamespace(m.namespace)
 
 	s.ip(s.namespaceOf(nil),
@@ -148,6 +154,7 @@ func (s *site) addMachine(n int) {
 	m.kernel, err = kernel.New(kernel.Config{Prefix: m.prefix, StateDir: s.t.TempDir()})
 	require.NoError(s.t, err)
 	s.t.Cleanup(func() {
+		require.NoError(s.t, sitevpn.Sweep(m.runDir, func(string) bool { return false }))
 		require.NoError(s.t, netns.In(m.namespace, func() error { return m.kernel.Cleanup(context.Background()) }))
 	})
 
@@ -164,6 +171,10 @@ func (s *site) apply() {
 		require.NoError(s.t, errors.Join(errs...))
 		input.Underlay, input.MTU = underlayOf(n), 1450
 		input.Uplinks, input.PoolRouted = []string{"eth0"}, true
+		hostnet.MarkUpTunnels(&input, sitevpn.UpTunnels(m.runDir))
+		if s.editInput != nil {
+			s.editInput(n, &input)
+		}
 
 		desired, err := plan.Build(input)
 		require.NoError(s.t, err)
@@ -174,6 +185,7 @@ func (s *site) apply() {
 			return errors.Join(m.kernel.Update(s.t.Context(), desired), m.kernel.EndRevoked())
 		}))
 
+		m.desired = desired
 		for _, r := range desired.Host.Routes {
 			routes = append(routes, fmt.Sprintf("route add %s via %s", r.To, underlayOf(n)))
 		}

@@ -20,7 +20,7 @@ import (
 
 func main() {
 	// The plugins need each file before those that import it.
-	if err := run("dns.proto", "guest_health.proto", "guest_identity.proto", "repository.proto", "agent.proto"); err != nil {
+	if err := run("dns.proto", "guest_health.proto", "guest_identity.proto", "repository.proto", "router.proto", "agent.proto"); err != nil {
 		log.Fatal(err)
 	}
 }

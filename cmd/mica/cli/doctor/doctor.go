@@ -95,6 +95,7 @@ func Checks(cmd *cobra.Command, cfg *settings.Config) []doctor.Check {
 		judge(cmd, quick, adminapi.PathCeph, cephChecks),
 		judge(cmd, quick, adminapi.PathLANs, checkLANs),
 		judge(cmd, quick, adminapi.PathClientVPNs, vpnChecks),
+		judge(cmd, quick, adminapi.PathVPNConnections, vpnConnectionChecks),
 		balancerChecks(cmd),
 		judge(cmd, quick, "/v1/hosts", checkBGPSessions),
 		judge(cmd, quick, "/v1/devices?inventory=true", inventoryCheck),

@@ -27,6 +27,21 @@ func vpnChecks(all []adminapi.ClientVPNView) []doctor.Check {
 	})
 }
 
+// vpnConnectionChecks returns a check for each site-to-site VPN connection.
+func vpnConnectionChecks(all []adminapi.VPNConnectionView) []doctor.Check {
+	return cli.Map(all, func(c adminapi.VPNConnectionView) doctor.Check {
+		if len(c.Problems) > 0 {
+			return warning("VPN connection", cli.Printable(c.ID+": "+strings.Join(c.Problems, " ")), "")
+		}
+
+		detail := fmt.Sprintf("%s has %s up on %s", c.ID, cli.Counted(c.TunnelsUp, "tunnel"), c.Host)
+		if c.TunnelsUp == 0 {
+			detail = c.ID + " is not in use"
+		}
+		return doctor.Check{Name: "VPN connection", Status: doctor.Pass, Detail: cli.Printable(detail)}
+	})
+}
+
 // balancerChecks warns if this host's kernel cannot preserve client addresses, and about target groups and PrivateLink
 // endpoints that do not work as their settings say. The latter needs a running server.
 func balancerChecks(cmd *cobra.Command) (checks []doctor.Check) {

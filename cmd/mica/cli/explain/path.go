@@ -30,6 +30,7 @@ func explainPathCommand() *cobra.Command {
 			"ID or Name tag), network interfaces (eni-...) or internet gateways (igw-...). Either can also be an IP address.\n" +
 			"TO can also be a DNS name in a hosted zone or of a load balancer, which is resolved as FROM would resolve it.\n" +
 			"FROM can also be a Client VPN endpoint (cvpn-endpoint-...), which stands for its clients.\n" +
+			"A VPN connection (vpn-...), or an address in one of its routes, stands for the other site.\n" +
 			"Each hop is followed by the command that inspects it on the host.\n\n" +
 			"With --live, Mica also sends one real packet on behalf of FROM and shows how the kernel handled it. TO may\n" +
 			"reply to the packet. The command fails if the model and the kernel disagree.",
@@ -166,7 +167,9 @@ func hopText(p *adminapi.Path, h model.Hop) string {
 	case model.HopClientVPNRoute, model.HopClientVPNRule:
 		return vpnHopText(h)
 	case model.HopVPNGateway:
-		return fmt.Sprintf("virtual private gateway %s has no VPN connection and drops %s", h.ID, packet)
+		return gatewayHopText(h)
+	case model.HopVPN:
+		return connectionHopText(h)
 	case model.HopInterface:
 		if h.ID == "" {
 			return fmt.Sprintf("no network interface in %s has the address %s", h.VPC, h.Header.Destination)
@@ -207,6 +210,8 @@ func hopCommands(p *adminapi.Path, h model.Hop, prefix string) []string {
 		return []string{"ip netns exec " + plan.ServiceNamespaceName(prefix, p.NAT[h.ID]) + " iptables -t nat -S POSTROUTING"}
 	case model.HopClientVPNRoute, model.HopClientVPNRule:
 		return []string{"ip netns exec " + plan.ServiceNamespaceName(prefix, p.NAT[h.ID]) + " iptables -S authorized"}
+	case model.HopVPNGateway, model.HopVPN:
+		return boxCommands(p, h, prefix)
 	case model.HopPeering:
 		return []string{"ip -n " + ns + " -d link show dev " + plan.PeeringName(h.ID)}
 	}

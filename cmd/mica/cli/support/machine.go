@@ -21,7 +21,7 @@ const programLimit = 30 * time.Second
 
 // packages are dpkg's patterns for the software that Mica uses.
 var packages = strings.Fields(`mica qemu-* libvirt* ovmf* swtpm* seabios apparmor auditd systemd iptables nftables ipset iproute2
-	ufw firewalld docker* network-manager haproxy openvpn bird* ceph-* radosgw nfs-ganesha* smartmontools needrestart *-microcode`)
+	ufw firewalld docker* network-manager haproxy openvpn charon-systemd wireguard-go bird* ceph-* radosgw nfs-ganesha* smartmontools needrestart *-microcode`)
 
 // output returns a program's standard output.
 func output(ctx context.Context, name string, args ...string) (string, error) {

@@ -33,8 +33,9 @@ var (
 
 func vpnCommand() *cobra.Command {
 	c := &cobra.Command{
-		Use: "vpn", Short: "Reach a VPC's private addresses from your laptop with OpenVPN",
-		Long: "These commands manage a Client VPN endpoint and its certificates for you, one for each VPC. The key of the\n" +
+		Use: "vpn", Short: "Reach a VPC's private addresses from your laptop or from another site",
+		Long: "The commands link, links and unlink connect a VPC to another site, with WireGuard or IPsec.\n\n" +
+			"The other commands manage a Client VPN endpoint and its certificates for you, one for each VPC. The key of the\n" +
 			"certificate authority is kept in Parameter Store, below " + recipe.VPNParameters +
 			". A host needs the package openvpn.",
 	}
@@ -42,6 +43,8 @@ func vpnCommand() *cobra.Command {
 	for _, sub := range c.Commands() {
 		sub.Flags().String("vpc", "", "`name` or ID of the VPC (default: the only VPC with a VPN, or else the default VPC)")
 	}
+
+	c.AddCommand(vpnLinkCommand(), vpnLinksCommand(), vpnUnlinkCommand())
 	return c
 }
 

@@ -1007,6 +1007,29 @@ func (v *ClientVpnAuthenticationRequest) DecodeQuery(d *query.Decoder, n *query.
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *CloudWatchLogOptionsSpecification) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "LogEnabled":
+			d.Refuse(k, "false", "0")
+		case "LogGroupArn":
+			v.LogGroupArn = d.String(k)
+		case "LogOutputFormat":
+			v.LogOutputFormat = d.String(k)
+		case "BgpLogEnabled":
+			d.Refuse(k, "false", "0")
+		case "BgpLogGroupArn":
+			v.BgpLogGroupArn = d.String(k)
+		case "BgpLogOutputFormat":
+			v.BgpLogOutputFormat = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *ConnectionLogOptions) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -2858,6 +2881,61 @@ func (v *CreateVpcRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *CreateVpnConnectionRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "CustomerGatewayId":
+			v.CustomerGatewayId = d.String(k)
+		case "Type":
+			v.Type = d.String(k)
+		case "VpnGatewayId":
+			v.VpnGatewayId = d.String(k)
+		case "TransitGatewayId":
+			d.Refuse(k)
+		case "VpnConcentratorId":
+			d.Refuse(k)
+		case "TagSpecification":
+			v.TagSpecifications = []*TagSpecification{}
+			for k := range d.Items(k, "") {
+				e := new(TagSpecification)
+				e.DecodeQuery(d, k)
+				v.TagSpecifications = append(v.TagSpecifications, e)
+			}
+		case "PreSharedKeyStorage":
+			d.Default(k, "Standard")
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "Options":
+			if e := new(VpnConnectionOptionsSpecification); d.Given(e, k) {
+				v.Options = e
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.CustomerGatewayId != nil, n, "CustomerGatewayId")
+	d.Require(v.Type != nil, n, "Type")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *CreateVpnConnectionRouteRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "DestinationCidrBlock":
+			v.DestinationCidrBlock = d.String(k)
+		case "VpnConnectionId":
+			v.VpnConnectionId = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.DestinationCidrBlock != nil, n, "DestinationCidrBlock")
+	d.Require(v.VpnConnectionId != nil, n, "VpnConnectionId")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *CreateVpnGatewayRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -3567,6 +3645,39 @@ func (v *DeleteVpcRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		}
 	}
 	d.Require(v.VpcId != nil, n, "VpcId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DeleteVpnConnectionRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "VpnConnectionId":
+			v.VpnConnectionId = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.VpnConnectionId != nil, n, "VpnConnectionId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DeleteVpnConnectionRouteRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "DestinationCidrBlock":
+			v.DestinationCidrBlock = d.String(k)
+		case "VpnConnectionId":
+			v.VpnConnectionId = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.DestinationCidrBlock != nil, n, "DestinationCidrBlock")
+	d.Require(v.VpnConnectionId != nil, n, "VpnConnectionId")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -6244,6 +6355,33 @@ func (v *DescribeVpcsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *DescribeVpnConnectionsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Filter":
+			v.Filters = []*Filter{}
+			for k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+		case "VpnConnectionId":
+			v.VpnConnectionIds = []string{}
+			for k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.VpnConnectionIds = append(v.VpnConnectionIds, *e)
+				}
+			}
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *DescribeVpnGatewaysRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -7756,6 +7894,47 @@ func (v *GetSubnetCidrReservationsRequest) DecodeQuery(d *query.Decoder, n *quer
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *GetVpnConnectionDeviceSampleConfigurationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "VpnConnectionId":
+			v.VpnConnectionId = d.String(k)
+		case "VpnConnectionDeviceTypeId":
+			v.VpnConnectionDeviceTypeId = d.String(k)
+		case "InternetKeyExchangeVersion":
+			v.InternetKeyExchangeVersion = d.String(k)
+		case "SampleType":
+			v.SampleType = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.VpnConnectionId != nil, n, "VpnConnectionId")
+	d.Require(v.VpnConnectionDeviceTypeId != nil, n, "VpnConnectionDeviceTypeId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetVpnConnectionDeviceTypesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 200, 1000)
+		case "NextToken":
+			v.NextToken = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *GroupIdentifier) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -7777,6 +7956,19 @@ func (v *HibernationOptionsRequest) DecodeQuery(d *query.Decoder, n *query.Node)
 		switch k.Name {
 		case "Configured":
 			v.Configured = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *IKEVersionsRequestListValue) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Value":
+			v.Value = d.Text(k)
 		default:
 			d.Unknown(k)
 		}
@@ -10601,6 +10793,170 @@ func (v *ModifyVpcTenancyRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *ModifyVpnConnectionOptionsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "VpnConnectionId":
+			v.VpnConnectionId = d.String(k)
+		case "LocalIpv4NetworkCidr":
+			v.LocalIpv4NetworkCidr = d.String(k)
+		case "RemoteIpv4NetworkCidr":
+			v.RemoteIpv4NetworkCidr = d.String(k)
+		case "LocalIpv6NetworkCidr":
+			d.Refuse(k)
+		case "RemoteIpv6NetworkCidr":
+			d.Refuse(k)
+		case "TunnelBandwidth":
+			d.Default(k, "standard")
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.VpnConnectionId != nil, n, "VpnConnectionId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ModifyVpnConnectionRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "VpnConnectionId":
+			v.VpnConnectionId = d.String(k)
+		case "TransitGatewayId":
+			d.Refuse(k)
+		case "CustomerGatewayId":
+			v.CustomerGatewayId = d.String(k)
+		case "VpnGatewayId":
+			v.VpnGatewayId = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.VpnConnectionId != nil, n, "VpnConnectionId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ModifyVpnTunnelOptionsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "VpnConnectionId":
+			v.VpnConnectionId = d.String(k)
+		case "VpnTunnelOutsideIpAddress":
+			v.VpnTunnelOutsideIpAddress = d.String(k)
+		case "TunnelOptions":
+			if e := new(ModifyVpnTunnelOptionsSpecification); d.Given(e, k) {
+				v.TunnelOptions = e
+			}
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "SkipTunnelReplacement":
+			v.SkipTunnelReplacement = d.Bool(k)
+		case "PreSharedKeyStorage":
+			d.Default(k, "Standard")
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.VpnConnectionId != nil, n, "VpnConnectionId")
+	d.Require(v.VpnTunnelOutsideIpAddress != nil, n, "VpnTunnelOutsideIpAddress")
+	d.Require(v.TunnelOptions != nil, n, "TunnelOptions")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ModifyVpnTunnelOptionsSpecification) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TunnelInsideCidr":
+			v.TunnelInsideCidr = d.String(k)
+		case "TunnelInsideIpv6Cidr":
+			d.Refuse(k)
+		case "PreSharedKey":
+			v.PreSharedKey = d.String(k)
+		case "Phase1LifetimeSeconds":
+			v.Phase1LifetimeSeconds = d.Int(k, 32)
+		case "Phase2LifetimeSeconds":
+			v.Phase2LifetimeSeconds = d.Int(k, 32)
+		case "RekeyMarginTimeSeconds":
+			v.RekeyMarginTimeSeconds = d.Int(k, 32)
+		case "RekeyFuzzPercentage":
+			v.RekeyFuzzPercentage = d.Int(k, 32)
+		case "ReplayWindowSize":
+			v.ReplayWindowSize = d.Int(k, 32)
+		case "DPDTimeoutSeconds":
+			v.DPDTimeoutSeconds = d.Int(k, 32)
+		case "DPDTimeoutAction":
+			v.DPDTimeoutAction = d.String(k)
+		case "Phase1EncryptionAlgorithm":
+			v.Phase1EncryptionAlgorithms = []*Phase1EncryptionAlgorithmsRequestListValue{}
+			for k := range d.Items(k, "") {
+				e := new(Phase1EncryptionAlgorithmsRequestListValue)
+				e.DecodeQuery(d, k)
+				v.Phase1EncryptionAlgorithms = append(v.Phase1EncryptionAlgorithms, e)
+			}
+		case "Phase2EncryptionAlgorithm":
+			v.Phase2EncryptionAlgorithms = []*Phase2EncryptionAlgorithmsRequestListValue{}
+			for k := range d.Items(k, "") {
+				e := new(Phase2EncryptionAlgorithmsRequestListValue)
+				e.DecodeQuery(d, k)
+				v.Phase2EncryptionAlgorithms = append(v.Phase2EncryptionAlgorithms, e)
+			}
+		case "Phase1IntegrityAlgorithm":
+			v.Phase1IntegrityAlgorithms = []*Phase1IntegrityAlgorithmsRequestListValue{}
+			for k := range d.Items(k, "") {
+				e := new(Phase1IntegrityAlgorithmsRequestListValue)
+				e.DecodeQuery(d, k)
+				v.Phase1IntegrityAlgorithms = append(v.Phase1IntegrityAlgorithms, e)
+			}
+		case "Phase2IntegrityAlgorithm":
+			v.Phase2IntegrityAlgorithms = []*Phase2IntegrityAlgorithmsRequestListValue{}
+			for k := range d.Items(k, "") {
+				e := new(Phase2IntegrityAlgorithmsRequestListValue)
+				e.DecodeQuery(d, k)
+				v.Phase2IntegrityAlgorithms = append(v.Phase2IntegrityAlgorithms, e)
+			}
+		case "Phase1DHGroupNumber":
+			v.Phase1DHGroupNumbers = []*Phase1DHGroupNumbersRequestListValue{}
+			for k := range d.Items(k, "") {
+				e := new(Phase1DHGroupNumbersRequestListValue)
+				e.DecodeQuery(d, k)
+				v.Phase1DHGroupNumbers = append(v.Phase1DHGroupNumbers, e)
+			}
+		case "Phase2DHGroupNumber":
+			v.Phase2DHGroupNumbers = []*Phase2DHGroupNumbersRequestListValue{}
+			for k := range d.Items(k, "") {
+				e := new(Phase2DHGroupNumbersRequestListValue)
+				e.DecodeQuery(d, k)
+				v.Phase2DHGroupNumbers = append(v.Phase2DHGroupNumbers, e)
+			}
+		case "IKEVersion":
+			v.IKEVersions = []*IKEVersionsRequestListValue{}
+			for k := range d.Items(k, "") {
+				e := new(IKEVersionsRequestListValue)
+				e.DecodeQuery(d, k)
+				v.IKEVersions = append(v.IKEVersions, e)
+			}
+		case "StartupAction":
+			v.StartupAction = d.String(k)
+		case "LogOptions":
+			if e := new(VpnTunnelLogOptionsSpecification); d.Given(e, k) {
+				v.LogOptions = e
+			}
+		case "EnableTunnelLifecycleControl":
+			d.Refuse(k, "false", "0")
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *MonitorInstancesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -10805,6 +11161,84 @@ func (v *PerformanceFactorReferenceRequest) DecodeQuery(d *query.Decoder, n *que
 		switch k.Name {
 		case "InstanceFamily":
 			v.InstanceFamily = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *Phase1DHGroupNumbersRequestListValue) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Value":
+			v.Value = d.Int(k, 32)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *Phase1EncryptionAlgorithmsRequestListValue) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Value":
+			v.Value = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *Phase1IntegrityAlgorithmsRequestListValue) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Value":
+			v.Value = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *Phase2DHGroupNumbersRequestListValue) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Value":
+			v.Value = d.Int(k, 32)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *Phase2EncryptionAlgorithmsRequestListValue) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Value":
+			v.Value = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *Phase2IntegrityAlgorithmsRequestListValue) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Value":
+			v.Value = d.Text(k)
 		default:
 			d.Unknown(k)
 		}
@@ -12971,6 +13405,150 @@ func (v *VCpuCountRangeRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Require(v.Min != nil, n, "Min")
 }
 
+// DecodeQuery implements query.Decodable.
+func (v *VpnConnectionOptionsSpecification) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "EnableAcceleration":
+			d.Refuse(k, "false", "0")
+		case "TunnelInsideIpVersion":
+			d.Default(k, "ipv4")
+		case "TunnelOptions":
+			v.TunnelOptions = []*VpnTunnelOptionsSpecification{}
+			if k.Kid("2") != nil && len(k.Kids()) == 1 {
+				v.TunnelOptions = append(v.TunnelOptions, new(VpnTunnelOptionsSpecification))
+			}
+			for k := range d.Items(k, "") {
+				e := new(VpnTunnelOptionsSpecification)
+				e.DecodeQuery(d, k)
+				v.TunnelOptions = append(v.TunnelOptions, e)
+			}
+		case "LocalIpv4NetworkCidr":
+			v.LocalIpv4NetworkCidr = d.String(k)
+		case "RemoteIpv4NetworkCidr":
+			v.RemoteIpv4NetworkCidr = d.String(k)
+		case "LocalIpv6NetworkCidr":
+			d.Refuse(k)
+		case "RemoteIpv6NetworkCidr":
+			d.Refuse(k)
+		case "OutsideIpAddressType":
+			d.Default(k, "PublicIpv4")
+		case "TransportTransitGatewayAttachmentId":
+			d.Refuse(k)
+		case "TunnelBandwidth":
+			d.Default(k, "standard")
+		case "StaticRoutesOnly":
+			v.StaticRoutesOnly = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *VpnTunnelLogOptionsSpecification) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "CloudWatchLogOptions":
+			if e := new(CloudWatchLogOptionsSpecification); d.Given(e, k) {
+				v.CloudWatchLogOptions = e
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *VpnTunnelOptionsSpecification) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TunnelInsideCidr":
+			v.TunnelInsideCidr = d.String(k)
+		case "TunnelInsideIpv6Cidr":
+			d.Refuse(k)
+		case "PreSharedKey":
+			v.PreSharedKey = d.String(k)
+		case "Phase1LifetimeSeconds":
+			v.Phase1LifetimeSeconds = d.Int(k, 32)
+		case "Phase2LifetimeSeconds":
+			v.Phase2LifetimeSeconds = d.Int(k, 32)
+		case "RekeyMarginTimeSeconds":
+			v.RekeyMarginTimeSeconds = d.Int(k, 32)
+		case "RekeyFuzzPercentage":
+			v.RekeyFuzzPercentage = d.Int(k, 32)
+		case "ReplayWindowSize":
+			v.ReplayWindowSize = d.Int(k, 32)
+		case "DPDTimeoutSeconds":
+			v.DPDTimeoutSeconds = d.Int(k, 32)
+		case "DPDTimeoutAction":
+			v.DPDTimeoutAction = d.String(k)
+		case "Phase1EncryptionAlgorithm":
+			v.Phase1EncryptionAlgorithms = []*Phase1EncryptionAlgorithmsRequestListValue{}
+			for k := range d.Items(k, "") {
+				e := new(Phase1EncryptionAlgorithmsRequestListValue)
+				e.DecodeQuery(d, k)
+				v.Phase1EncryptionAlgorithms = append(v.Phase1EncryptionAlgorithms, e)
+			}
+		case "Phase2EncryptionAlgorithm":
+			v.Phase2EncryptionAlgorithms = []*Phase2EncryptionAlgorithmsRequestListValue{}
+			for k := range d.Items(k, "") {
+				e := new(Phase2EncryptionAlgorithmsRequestListValue)
+				e.DecodeQuery(d, k)
+				v.Phase2EncryptionAlgorithms = append(v.Phase2EncryptionAlgorithms, e)
+			}
+		case "Phase1IntegrityAlgorithm":
+			v.Phase1IntegrityAlgorithms = []*Phase1IntegrityAlgorithmsRequestListValue{}
+			for k := range d.Items(k, "") {
+				e := new(Phase1IntegrityAlgorithmsRequestListValue)
+				e.DecodeQuery(d, k)
+				v.Phase1IntegrityAlgorithms = append(v.Phase1IntegrityAlgorithms, e)
+			}
+		case "Phase2IntegrityAlgorithm":
+			v.Phase2IntegrityAlgorithms = []*Phase2IntegrityAlgorithmsRequestListValue{}
+			for k := range d.Items(k, "") {
+				e := new(Phase2IntegrityAlgorithmsRequestListValue)
+				e.DecodeQuery(d, k)
+				v.Phase2IntegrityAlgorithms = append(v.Phase2IntegrityAlgorithms, e)
+			}
+		case "Phase1DHGroupNumber":
+			v.Phase1DHGroupNumbers = []*Phase1DHGroupNumbersRequestListValue{}
+			for k := range d.Items(k, "") {
+				e := new(Phase1DHGroupNumbersRequestListValue)
+				e.DecodeQuery(d, k)
+				v.Phase1DHGroupNumbers = append(v.Phase1DHGroupNumbers, e)
+			}
+		case "Phase2DHGroupNumber":
+			v.Phase2DHGroupNumbers = []*Phase2DHGroupNumbersRequestListValue{}
+			for k := range d.Items(k, "") {
+				e := new(Phase2DHGroupNumbersRequestListValue)
+				e.DecodeQuery(d, k)
+				v.Phase2DHGroupNumbers = append(v.Phase2DHGroupNumbers, e)
+			}
+		case "IKEVersion":
+			v.IKEVersions = []*IKEVersionsRequestListValue{}
+			for k := range d.Items(k, "") {
+				e := new(IKEVersionsRequestListValue)
+				e.DecodeQuery(d, k)
+				v.IKEVersions = append(v.IKEVersions, e)
+			}
+		case "StartupAction":
+			v.StartupAction = d.String(k)
+		case "LogOptions":
+			if e := new(VpnTunnelLogOptionsSpecification); d.Given(e, k) {
+				v.LogOptions = e
+			}
+		case "EnableTunnelLifecycleControl":
+			d.Refuse(k, "false", "0")
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
 var valuesAcceleratorManufacturer = []string{"amazon-web-services", "amd", "nvidia", "xilinx", "habana"}
 
 var valuesAcceleratorName = []string{"a100", "inferentia", "k520", "k80", "m60", "radeon-pro-v520", "t4", "vu9p", "v100", "a10g", "h100", "t4g", "l40s", "l4", "gaudi-hl-205", "inferentia2", "trainium", "trainium2", "u30"}
@@ -14368,6 +14946,34 @@ func (v *CreateVpcRequest) RequestTags() (out []query.Tag) {
 }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *CreateVpnConnectionRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateVpnConnectionRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// RequestTags implements wire.Tagging.
+func (v *CreateVpnConnectionRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *CreateVpnConnectionRouteRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateVpnConnectionRouteRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateVpnGatewayRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
@@ -14708,6 +15314,20 @@ func (v *DeleteVpcRequest) AsksDryRun() (asked, has bool) { return v.DryRun != n
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *DeleteVpcRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteVpnConnectionRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteVpnConnectionRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteVpnConnectionRouteRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteVpnConnectionRouteRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteVpnGatewayRequest) AsksDryRun() (asked, has bool) {
@@ -15480,6 +16100,14 @@ func (v *DescribeVpcsRequest) AsksDryRun() (asked, has bool) {
 func (v *DescribeVpcsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeVpnConnectionsRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeVpnConnectionsRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeVpnGatewaysRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
@@ -15972,6 +16600,26 @@ func (v *GetSubnetCidrReservationsRequest) AsksDryRun() (asked, has bool) {
 func (v *GetSubnetCidrReservationsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetVpnConnectionDeviceSampleConfigurationRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetVpnConnectionDeviceSampleConfigurationRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetVpnConnectionDeviceTypesRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetVpnConnectionDeviceTypesRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ImportClientVpnClientCertificateRevocationListRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
@@ -16406,6 +17054,32 @@ func (v *ModifyVpcTenancyRequest) AsksDryRun() (asked, has bool) {
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *ModifyVpcTenancyRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ModifyVpnConnectionOptionsRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyVpnConnectionOptionsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ModifyVpnConnectionRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyVpnConnectionRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ModifyVpnTunnelOptionsRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyVpnTunnelOptionsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *MonitorInstancesRequest) AsksDryRun() (asked, has bool) {

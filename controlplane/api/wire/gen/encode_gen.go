@@ -1480,6 +1480,20 @@ func (v *ClientVpnTrustProvider) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *CloudWatchLogOptions) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Bool(b, "<logEnabled>", v.LogEnabled)
+	b = xmlenc.String(b, "<logGroupArn>", v.LogGroupArn)
+	b = xmlenc.String(b, "<logOutputFormat>", v.LogOutputFormat)
+	b = xmlenc.Bool(b, "<bgpLogEnabled>", v.BgpLogEnabled)
+	b = xmlenc.String(b, "<bgpLogGroupArn>", v.BgpLogGroupArn)
+	b = xmlenc.String(b, "<bgpLogOutputFormat>", v.BgpLogOutputFormat)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *ConnectionLogResponseOptions) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -2172,6 +2186,19 @@ func (v *CreateVpcResult) AppendXML(b []byte) []byte {
 		b = append(b, "<vpc>"...)
 		b = v.Vpc.AppendXML(b)
 		b = append(b, "</vpc>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *CreateVpnConnectionResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.VpnConnection != nil {
+		b = append(b, "<vpnConnection>"...)
+		b = v.VpnConnection.AppendXML(b)
+		b = append(b, "</vpnConnection>"...)
 	}
 	return b
 }
@@ -4247,6 +4274,23 @@ func (v *DescribeVpcsResult) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *DescribeVpnConnectionsResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.VpnConnections != nil {
+		b = append(b, "<vpnConnectionSet>"...)
+		for _, e := range v.VpnConnections {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</vpnConnectionSet>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *DescribeVpnGatewaysResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -6118,6 +6162,33 @@ func (v *GetSubnetCidrReservationsResult) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *GetVpnConnectionDeviceSampleConfigurationResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<vpnConnectionDeviceSampleConfiguration>", v.VpnConnectionDeviceSampleConfiguration)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *GetVpnConnectionDeviceTypesResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.VpnConnectionDeviceTypes != nil {
+		b = append(b, "<vpnConnectionDeviceTypeSet>"...)
+		for _, e := range v.VpnConnectionDeviceTypes {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</vpnConnectionDeviceTypeSet>"...)
+	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *GpuDeviceInfo) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -6275,6 +6346,15 @@ func (v *HostProperties) AppendXML(b []byte) []byte {
 	b = xmlenc.String(b, "<instanceFamily>", v.InstanceFamily)
 	b = xmlenc.Int(b, "<sockets>", v.Sockets)
 	b = xmlenc.Int(b, "<totalVCpus>", v.TotalVCpus)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *IKEVersionsListValue) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<value>", v.Value)
 	return b
 }
 
@@ -9471,6 +9551,45 @@ func (v *ModifyVpcTenancyResult) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *ModifyVpnConnectionOptionsResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.VpnConnection != nil {
+		b = append(b, "<vpnConnection>"...)
+		b = v.VpnConnection.AppendXML(b)
+		b = append(b, "</vpnConnection>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ModifyVpnConnectionResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.VpnConnection != nil {
+		b = append(b, "<vpnConnection>"...)
+		b = v.VpnConnection.AppendXML(b)
+		b = append(b, "</vpnConnection>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ModifyVpnTunnelOptionsResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.VpnConnection != nil {
+		b = append(b, "<vpnConnection>"...)
+		b = v.VpnConnection.AppendXML(b)
+		b = append(b, "</vpnConnection>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *MonitorInstancesResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -10310,6 +10429,60 @@ func (v *PerformanceFactorReference) AppendXML(b []byte) []byte {
 		return b
 	}
 	b = xmlenc.String(b, "<instanceFamily>", v.InstanceFamily)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *Phase1DHGroupNumbersListValue) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Int(b, "<value>", v.Value)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *Phase1EncryptionAlgorithmsListValue) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<value>", v.Value)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *Phase1IntegrityAlgorithmsListValue) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<value>", v.Value)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *Phase2DHGroupNumbersListValue) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Int(b, "<value>", v.Value)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *Phase2EncryptionAlgorithmsListValue) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<value>", v.Value)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *Phase2IntegrityAlgorithmsListValue) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<value>", v.Value)
 	return b
 }
 
@@ -12888,6 +13061,95 @@ func (v *TransitGatewayRouteTableRoute) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *TunnelOption) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<outsideIpAddress>", v.OutsideIpAddress)
+	b = xmlenc.String(b, "<tunnelInsideCidr>", v.TunnelInsideCidr)
+	b = xmlenc.String(b, "<tunnelInsideIpv6Cidr>", v.TunnelInsideIpv6Cidr)
+	b = xmlenc.String(b, "<preSharedKey>", v.PreSharedKey)
+	b = xmlenc.Int(b, "<phase1LifetimeSeconds>", v.Phase1LifetimeSeconds)
+	b = xmlenc.Int(b, "<phase2LifetimeSeconds>", v.Phase2LifetimeSeconds)
+	b = xmlenc.Int(b, "<rekeyMarginTimeSeconds>", v.RekeyMarginTimeSeconds)
+	b = xmlenc.Int(b, "<rekeyFuzzPercentage>", v.RekeyFuzzPercentage)
+	b = xmlenc.Int(b, "<replayWindowSize>", v.ReplayWindowSize)
+	b = xmlenc.Int(b, "<dpdTimeoutSeconds>", v.DpdTimeoutSeconds)
+	b = xmlenc.String(b, "<dpdTimeoutAction>", v.DpdTimeoutAction)
+	if v.Phase1EncryptionAlgorithms != nil {
+		b = append(b, "<phase1EncryptionAlgorithmSet>"...)
+		for _, e := range v.Phase1EncryptionAlgorithms {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</phase1EncryptionAlgorithmSet>"...)
+	}
+	if v.Phase2EncryptionAlgorithms != nil {
+		b = append(b, "<phase2EncryptionAlgorithmSet>"...)
+		for _, e := range v.Phase2EncryptionAlgorithms {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</phase2EncryptionAlgorithmSet>"...)
+	}
+	if v.Phase1IntegrityAlgorithms != nil {
+		b = append(b, "<phase1IntegrityAlgorithmSet>"...)
+		for _, e := range v.Phase1IntegrityAlgorithms {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</phase1IntegrityAlgorithmSet>"...)
+	}
+	if v.Phase2IntegrityAlgorithms != nil {
+		b = append(b, "<phase2IntegrityAlgorithmSet>"...)
+		for _, e := range v.Phase2IntegrityAlgorithms {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</phase2IntegrityAlgorithmSet>"...)
+	}
+	if v.Phase1DHGroupNumbers != nil {
+		b = append(b, "<phase1DHGroupNumberSet>"...)
+		for _, e := range v.Phase1DHGroupNumbers {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</phase1DHGroupNumberSet>"...)
+	}
+	if v.Phase2DHGroupNumbers != nil {
+		b = append(b, "<phase2DHGroupNumberSet>"...)
+		for _, e := range v.Phase2DHGroupNumbers {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</phase2DHGroupNumberSet>"...)
+	}
+	if v.IkeVersions != nil {
+		b = append(b, "<ikeVersionSet>"...)
+		for _, e := range v.IkeVersions {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</ikeVersionSet>"...)
+	}
+	b = xmlenc.String(b, "<startupAction>", v.StartupAction)
+	if v.LogOptions != nil {
+		b = append(b, "<logOptions>"...)
+		b = v.LogOptions.AppendXML(b)
+		b = append(b, "</logOptions>"...)
+	}
+	b = xmlenc.Bool(b, "<enableTunnelLifecycleControl>", v.EnableTunnelLifecycleControl)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *UnassignIpv6AddressesResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -13086,6 +13348,20 @@ func (v *ValidationWarning) AppendXML(b []byte) []byte {
 		}
 		b = append(b, "</errorSet>"...)
 	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *VgwTelemetry) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Int(b, "<acceptedRouteCount>", v.AcceptedRouteCount)
+	b = xmlenc.Time(b, "<lastStatusChange>", v.LastStatusChange)
+	b = xmlenc.String(b, "<outsideIpAddress>", v.OutsideIpAddress)
+	b = xmlenc.String(b, "<status>", v.Status)
+	b = xmlenc.String(b, "<statusMessage>", v.StatusMessage)
+	b = xmlenc.String(b, "<certificateArn>", v.CertificateArn)
 	return b
 }
 
@@ -13819,6 +14095,98 @@ func (v *VpcPeeringConnectionVpcInfo) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *VpnConnection) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<category>", v.Category)
+	b = xmlenc.String(b, "<transitGatewayId>", v.TransitGatewayId)
+	b = xmlenc.String(b, "<vpnConcentratorId>", v.VpnConcentratorId)
+	b = xmlenc.String(b, "<coreNetworkArn>", v.CoreNetworkArn)
+	b = xmlenc.String(b, "<coreNetworkAttachmentArn>", v.CoreNetworkAttachmentArn)
+	b = xmlenc.String(b, "<gatewayAssociationState>", v.GatewayAssociationState)
+	if v.Options != nil {
+		b = append(b, "<options>"...)
+		b = v.Options.AppendXML(b)
+		b = append(b, "</options>"...)
+	}
+	if v.Routes != nil {
+		b = append(b, "<routes>"...)
+		for _, e := range v.Routes {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</routes>"...)
+	}
+	if v.Tags != nil {
+		b = append(b, "<tagSet>"...)
+		for _, e := range v.Tags {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</tagSet>"...)
+	}
+	if v.VgwTelemetry != nil {
+		b = append(b, "<vgwTelemetry>"...)
+		for _, e := range v.VgwTelemetry {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</vgwTelemetry>"...)
+	}
+	b = xmlenc.String(b, "<preSharedKeyArn>", v.PreSharedKeyArn)
+	b = xmlenc.String(b, "<vpnConnectionId>", v.VpnConnectionId)
+	b = xmlenc.String(b, "<state>", v.State)
+	b = xmlenc.String(b, "<customerGatewayConfiguration>", v.CustomerGatewayConfiguration)
+	b = xmlenc.String(b, "<type>", v.Type)
+	b = xmlenc.String(b, "<customerGatewayId>", v.CustomerGatewayId)
+	b = xmlenc.String(b, "<vpnGatewayId>", v.VpnGatewayId)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *VpnConnectionDeviceType) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<vpnConnectionDeviceTypeId>", v.VpnConnectionDeviceTypeId)
+	b = xmlenc.String(b, "<vendor>", v.Vendor)
+	b = xmlenc.String(b, "<platform>", v.Platform)
+	b = xmlenc.String(b, "<software>", v.Software)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *VpnConnectionOptions) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Bool(b, "<enableAcceleration>", v.EnableAcceleration)
+	b = xmlenc.Bool(b, "<staticRoutesOnly>", v.StaticRoutesOnly)
+	b = xmlenc.String(b, "<localIpv4NetworkCidr>", v.LocalIpv4NetworkCidr)
+	b = xmlenc.String(b, "<remoteIpv4NetworkCidr>", v.RemoteIpv4NetworkCidr)
+	b = xmlenc.String(b, "<localIpv6NetworkCidr>", v.LocalIpv6NetworkCidr)
+	b = xmlenc.String(b, "<remoteIpv6NetworkCidr>", v.RemoteIpv6NetworkCidr)
+	b = xmlenc.String(b, "<outsideIpAddressType>", v.OutsideIpAddressType)
+	b = xmlenc.String(b, "<transportTransitGatewayAttachmentId>", v.TransportTransitGatewayAttachmentId)
+	b = xmlenc.String(b, "<tunnelInsideIpVersion>", v.TunnelInsideIpVersion)
+	if v.TunnelOptions != nil {
+		b = append(b, "<tunnelOptionSet>"...)
+		for _, e := range v.TunnelOptions {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</tunnelOptionSet>"...)
+	}
+	b = xmlenc.String(b, "<tunnelBandwidth>", v.TunnelBandwidth)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *VpnGateway) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -13850,6 +14218,30 @@ func (v *VpnGateway) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *VpnStaticRoute) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<destinationCidrBlock>", v.DestinationCidrBlock)
+	b = xmlenc.String(b, "<source>", v.Source)
+	b = xmlenc.String(b, "<state>", v.State)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *VpnTunnelLogOptions) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.CloudWatchLogOptions != nil {
+		b = append(b, "<cloudWatchLogOptions>"...)
+		b = v.CloudWatchLogOptions.AppendXML(b)
+		b = append(b, "</cloudWatchLogOptions>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *AssociateDhcpOptionsResult) AppendXML(b []byte) []byte {
 	return xmlenc.Bool(b, "<return>", new(true))
 }
@@ -13871,6 +14263,11 @@ func (v *CreateNetworkAclEntryResult) AppendXML(b []byte) []byte {
 
 // AppendXML implements xmlenc.Appender.
 func (v *CreateTagsResult) AppendXML(b []byte) []byte {
+	return xmlenc.Bool(b, "<return>", new(true))
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *CreateVpnConnectionRouteResult) AppendXML(b []byte) []byte {
 	return xmlenc.Bool(b, "<return>", new(true))
 }
 
@@ -13941,6 +14338,16 @@ func (v *DeleteVolumeResult) AppendXML(b []byte) []byte {
 
 // AppendXML implements xmlenc.Appender.
 func (v *DeleteVpcResult) AppendXML(b []byte) []byte {
+	return xmlenc.Bool(b, "<return>", new(true))
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DeleteVpnConnectionResult) AppendXML(b []byte) []byte {
+	return xmlenc.Bool(b, "<return>", new(true))
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DeleteVpnConnectionRouteResult) AppendXML(b []byte) []byte {
 	return xmlenc.Bool(b, "<return>", new(true))
 }
 

@@ -15,8 +15,6 @@ var Service = &protocol.Service{
 		"ModifyVolumeAttribute":       "nothing disables the I/O of a volume",
 		"EnableFastSnapshotRestores":  "nothing is loaded ahead, because a new volume is usable at once",
 		"DisableFastSnapshotRestores": "nothing is loaded ahead, because a new volume is usable at once",
-		"CreateCustomerGateway":       "there are no VPN connections",
-		"EnableVgwRoutePropagation":   "there are no VPN connections",
 		"ModifyAddressAttribute":      "Mica does not serve reverse DNS for public addresses",
 		"ResetAddressAttribute":       "Mica does not serve reverse DNS for public addresses",
 	},
@@ -61,7 +59,6 @@ var Service = &protocol.Service{
 		"DescribeVpcEncryptionControls":                                   {Members: "DryRun Filter VpcEncryptionControlId VpcId NextToken MaxResults", Lists: "vpcEncryptionControlSet"},
 		"DescribeVpcEndpointAssociations":                                 {Members: "DryRun VpcEndpointId Filter MaxResults NextToken", Lists: "vpcEndpointAssociationSet"},
 		"DescribeVpnConcentrators":                                        {Members: "VpnConcentratorId Filter MaxResults NextToken DryRun", Lists: "vpnConcentratorSet"},
-		"GetVpnConnectionDeviceTypes":                                     {Members: "MaxResults NextToken DryRun", Lists: "vpnConnectionDeviceTypeSet"},
 		"DescribeIpamByoasn":                                              {Members: "DryRun MaxResults NextToken", Lists: "byoasnSet"},
 		"DescribeIpamExternalResourceVerificationTokens":                  {Members: "DryRun Filter NextToken MaxResults IpamExternalResourceVerificationTokenId", Lists: "ipamExternalResourceVerificationTokenSet"},
 		"DescribeIpamInternetRegistryAssociations":                        {Members: "DryRun IpamInternetRegistryAssociationId MaxResults NextToken Filter", Lists: "ipamInternetRegistryAssociationSet"},
@@ -110,7 +107,6 @@ var Service = &protocol.Service{
 		"DescribeTransitGatewayRouteTables":                               {Members: "TransitGatewayRouteTableIds Filter MaxResults NextToken DryRun", Names: "TransitGatewayRouteTableIds", NotFound: "InvalidRouteTableID.NotFound", Lists: "transitGatewayRouteTables"},
 		"DescribeTransitGateways":                                         {Members: "TransitGatewayIds Filter MaxResults NextToken DryRun", Names: "TransitGatewayIds", NotFound: "InvalidTransitGatewayID.NotFound", Lists: "transitGatewaySet"},
 		"DescribeVpcEndpointConnectionNotifications":                      {Members: "DryRun ConnectionNotificationId Filter MaxResults NextToken", Names: "ConnectionNotificationId", NotFound: "InvalidConnectionNotification", Lists: "connectionNotificationSet"},
-		"DescribeVpnConnections":                                          {Members: "Filter VpnConnectionId DryRun", Names: "VpnConnectionId", NotFound: "InvalidVpnConnectionID.NotFound", Lists: "vpnConnectionSet"},
 	},
 	Sensitive: map[string][]string{
 		"ModifyInstanceAttribute": {"Value"},
@@ -118,6 +114,8 @@ var Service = &protocol.Service{
 		"ImportImage":             {"Url"},
 		"ImportSnapshot":          {"Url"},
 		"CopySnapshot":            {"PresignedUrl"},
+		"CreateVpnConnection":     {"PreSharedKey"},
+		"ModifyVpnTunnelOptions":  {"TunnelOptions"},
 	},
 	Tagging: []protocol.Exchange{
 		{Action: "CreateTags", Request: (*CreateTagsRequest)(nil), Response: (*CreateTagsResult)(nil)},
@@ -634,6 +632,36 @@ func (*DetachVpnGatewayRequest) Operation() (*protocol.Service, string, *DetachV
 }
 func (*DeleteVpnGatewayRequest) Operation() (*protocol.Service, string, *DeleteVpnGatewayResult) {
 	return Service, "DeleteVpnGateway", new(DeleteVpnGatewayResult)
+}
+func (*CreateVpnConnectionRequest) Operation() (*protocol.Service, string, *CreateVpnConnectionResult) {
+	return Service, "CreateVpnConnection", new(CreateVpnConnectionResult)
+}
+func (*DescribeVpnConnectionsRequest) Operation() (*protocol.Service, string, *DescribeVpnConnectionsResult) {
+	return Service, "DescribeVpnConnections", new(DescribeVpnConnectionsResult)
+}
+func (*ModifyVpnConnectionRequest) Operation() (*protocol.Service, string, *ModifyVpnConnectionResult) {
+	return Service, "ModifyVpnConnection", new(ModifyVpnConnectionResult)
+}
+func (*ModifyVpnConnectionOptionsRequest) Operation() (*protocol.Service, string, *ModifyVpnConnectionOptionsResult) {
+	return Service, "ModifyVpnConnectionOptions", new(ModifyVpnConnectionOptionsResult)
+}
+func (*ModifyVpnTunnelOptionsRequest) Operation() (*protocol.Service, string, *ModifyVpnTunnelOptionsResult) {
+	return Service, "ModifyVpnTunnelOptions", new(ModifyVpnTunnelOptionsResult)
+}
+func (*DeleteVpnConnectionRequest) Operation() (*protocol.Service, string, *DeleteVpnConnectionResult) {
+	return Service, "DeleteVpnConnection", new(DeleteVpnConnectionResult)
+}
+func (*CreateVpnConnectionRouteRequest) Operation() (*protocol.Service, string, *CreateVpnConnectionRouteResult) {
+	return Service, "CreateVpnConnectionRoute", new(CreateVpnConnectionRouteResult)
+}
+func (*DeleteVpnConnectionRouteRequest) Operation() (*protocol.Service, string, *DeleteVpnConnectionRouteResult) {
+	return Service, "DeleteVpnConnectionRoute", new(DeleteVpnConnectionRouteResult)
+}
+func (*GetVpnConnectionDeviceTypesRequest) Operation() (*protocol.Service, string, *GetVpnConnectionDeviceTypesResult) {
+	return Service, "GetVpnConnectionDeviceTypes", new(GetVpnConnectionDeviceTypesResult)
+}
+func (*GetVpnConnectionDeviceSampleConfigurationRequest) Operation() (*protocol.Service, string, *GetVpnConnectionDeviceSampleConfigurationResult) {
+	return Service, "GetVpnConnectionDeviceSampleConfiguration", new(GetVpnConnectionDeviceSampleConfigurationResult)
 }
 func (*EnableVgwRoutePropagationRequest) Operation() (*protocol.Service, string, *EnableVgwRoutePropagationResult) {
 	return Service, "EnableVgwRoutePropagation", new(EnableVgwRoutePropagationResult)
@@ -2119,6 +2147,16 @@ var Generated = []string{
 	"AttachVpnGateway",
 	"DetachVpnGateway",
 	"DeleteVpnGateway",
+	"CreateVpnConnection",
+	"DescribeVpnConnections",
+	"ModifyVpnConnection",
+	"ModifyVpnConnectionOptions",
+	"ModifyVpnTunnelOptions",
+	"DeleteVpnConnection",
+	"CreateVpnConnectionRoute",
+	"DeleteVpnConnectionRoute",
+	"GetVpnConnectionDeviceTypes",
+	"GetVpnConnectionDeviceSampleConfiguration",
 	"EnableVgwRoutePropagation",
 	"DisableVgwRoutePropagation",
 	"CreateCustomerGateway",
@@ -2460,6 +2498,16 @@ var Minimal = map[string]string{
 	"AttachVpnGateway":                               "VpcId=x&VpnGatewayId=x",
 	"DetachVpnGateway":                               "VpcId=x&VpnGatewayId=x",
 	"DeleteVpnGateway":                               "VpnGatewayId=x",
+	"CreateVpnConnection":                            "CustomerGatewayId=x&Type=x",
+	"DescribeVpnConnections":                         "",
+	"ModifyVpnConnection":                            "VpnConnectionId=x",
+	"ModifyVpnConnectionOptions":                     "VpnConnectionId=x",
+	"ModifyVpnTunnelOptions":                         "TunnelOptions.TunnelInsideCidr=x&VpnConnectionId=x&VpnTunnelOutsideIpAddress=x",
+	"DeleteVpnConnection":                            "VpnConnectionId=x",
+	"CreateVpnConnectionRoute":                       "DestinationCidrBlock=x&VpnConnectionId=x",
+	"DeleteVpnConnectionRoute":                       "DestinationCidrBlock=x&VpnConnectionId=x",
+	"GetVpnConnectionDeviceTypes":                    "",
+	"GetVpnConnectionDeviceSampleConfiguration":      "VpnConnectionDeviceTypeId=x&VpnConnectionId=x",
 	"EnableVgwRoutePropagation":                      "GatewayId=x&RouteTableId=x",
 	"DisableVgwRoutePropagation":                     "GatewayId=x&RouteTableId=x",
 	"CreateCustomerGateway":                          "Type=ipsec.1",

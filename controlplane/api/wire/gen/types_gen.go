@@ -989,6 +989,24 @@ type ClientVpnTrustProvider struct {
 	PublicSigningKeyUrl *string `xml:"publicSigningKeyUrl"`
 }
 
+// CloudWatchLogOptions is the structure of that name in the model.
+type CloudWatchLogOptions struct {
+	LogEnabled         *bool   `xml:"logEnabled"`
+	LogGroupArn        *string `xml:"logGroupArn"`
+	LogOutputFormat    *string `xml:"logOutputFormat"`
+	BgpLogEnabled      *bool   `xml:"bgpLogEnabled"`
+	BgpLogGroupArn     *string `xml:"bgpLogGroupArn"`
+	BgpLogOutputFormat *string `xml:"bgpLogOutputFormat"`
+}
+
+// CloudWatchLogOptionsSpecification is the structure of that name in the model.
+type CloudWatchLogOptionsSpecification struct {
+	LogGroupArn        *string
+	LogOutputFormat    *string
+	BgpLogGroupArn     *string
+	BgpLogOutputFormat *string
+}
+
 // ConnectionLogOptions is the structure of that name in the model.
 type ConnectionLogOptions struct {
 	Enabled             *bool
@@ -1849,6 +1867,27 @@ type CreateVpcResult struct {
 	Vpc *Vpc `xml:"vpc"`
 }
 
+// CreateVpnConnectionRequest is the structure of that name in the model.
+type CreateVpnConnectionRequest struct {
+	CustomerGatewayId *string
+	Type              *string
+	VpnGatewayId      *string
+	TagSpecifications []*TagSpecification `wire:"TagSpecification"`
+	DryRun            *bool
+	Options           *VpnConnectionOptionsSpecification
+}
+
+// CreateVpnConnectionResult is the structure of that name in the model.
+type CreateVpnConnectionResult struct {
+	VpnConnection *VpnConnection `xml:"vpnConnection"`
+}
+
+// CreateVpnConnectionRouteRequest is the structure of that name in the model.
+type CreateVpnConnectionRouteRequest struct {
+	DestinationCidrBlock *string
+	VpnConnectionId      *string
+}
+
 // CreateVpnGatewayRequest is the structure of that name in the model.
 type CreateVpnGatewayRequest struct {
 	AvailabilityZone  *string
@@ -2296,6 +2335,18 @@ type DeleteVpcPeeringConnectionResult struct {
 type DeleteVpcRequest struct {
 	VpcId  *string
 	DryRun *bool
+}
+
+// DeleteVpnConnectionRequest is the structure of that name in the model.
+type DeleteVpnConnectionRequest struct {
+	VpnConnectionId *string
+	DryRun          *bool
+}
+
+// DeleteVpnConnectionRouteRequest is the structure of that name in the model.
+type DeleteVpnConnectionRouteRequest struct {
+	DestinationCidrBlock *string
+	VpnConnectionId      *string
 }
 
 // DeleteVpnGatewayRequest is the structure of that name in the model.
@@ -3647,6 +3698,18 @@ type DescribeVpcsResult struct {
 	Vpcs      []*Vpc  `xml:"vpcSet>item"`
 }
 
+// DescribeVpnConnectionsRequest is the structure of that name in the model.
+type DescribeVpnConnectionsRequest struct {
+	Filters          []*Filter `wire:"Filter"`
+	VpnConnectionIds []string  `wire:"VpnConnectionId"`
+	DryRun           *bool
+}
+
+// DescribeVpnConnectionsResult is the structure of that name in the model.
+type DescribeVpnConnectionsResult struct {
+	VpnConnections []*VpnConnection `xml:"vpnConnectionSet>item"`
+}
+
 // DescribeVpnGatewaysRequest is the structure of that name in the model.
 type DescribeVpnGatewaysRequest struct {
 	Filters       []*Filter `wire:"Filter"`
@@ -4949,6 +5012,33 @@ type GetSubnetCidrReservationsResult struct {
 	NextToken                  *string                  `xml:"nextToken"`
 }
 
+// GetVpnConnectionDeviceSampleConfigurationRequest is the structure of that name in the model.
+type GetVpnConnectionDeviceSampleConfigurationRequest struct {
+	VpnConnectionId            *string
+	VpnConnectionDeviceTypeId  *string
+	InternetKeyExchangeVersion *string
+	SampleType                 *string
+	DryRun                     *bool
+}
+
+// GetVpnConnectionDeviceSampleConfigurationResult is the structure of that name in the model.
+type GetVpnConnectionDeviceSampleConfigurationResult struct {
+	VpnConnectionDeviceSampleConfiguration *string `xml:"vpnConnectionDeviceSampleConfiguration"`
+}
+
+// GetVpnConnectionDeviceTypesRequest is the structure of that name in the model.
+type GetVpnConnectionDeviceTypesRequest struct {
+	MaxResults *int64
+	NextToken  *string
+	DryRun     *bool
+}
+
+// GetVpnConnectionDeviceTypesResult is the structure of that name in the model.
+type GetVpnConnectionDeviceTypesResult struct {
+	VpnConnectionDeviceTypes []*VpnConnectionDeviceType `xml:"vpnConnectionDeviceTypeSet>item"`
+	NextToken                *string                    `xml:"nextToken"`
+}
+
 // GpuDeviceInfo is the structure of that name in the model.
 type GpuDeviceInfo struct {
 	Name             *string              `xml:"name"`
@@ -5031,6 +5121,16 @@ type HostProperties struct {
 	InstanceFamily *string `xml:"instanceFamily"`
 	Sockets        *int64  `xml:"sockets"`
 	TotalVCpus     *int64  `xml:"totalVCpus"`
+}
+
+// IKEVersionsListValue is the structure of that name in the model.
+type IKEVersionsListValue struct {
+	Value *string `xml:"value"`
+}
+
+// IKEVersionsRequestListValue is the structure of that name in the model.
+type IKEVersionsRequestListValue struct {
+	Value *string
 }
 
 // IamInstanceProfile is the structure of that name in the model.
@@ -7155,6 +7255,68 @@ type ModifyVpcTenancyResult struct {
 	ReturnValue *bool `xml:"return"`
 }
 
+// ModifyVpnConnectionOptionsRequest is the structure of that name in the model.
+type ModifyVpnConnectionOptionsRequest struct {
+	VpnConnectionId       *string
+	LocalIpv4NetworkCidr  *string
+	RemoteIpv4NetworkCidr *string
+	DryRun                *bool
+}
+
+// ModifyVpnConnectionOptionsResult is the structure of that name in the model.
+type ModifyVpnConnectionOptionsResult struct {
+	VpnConnection *VpnConnection `xml:"vpnConnection"`
+}
+
+// ModifyVpnConnectionRequest is the structure of that name in the model.
+type ModifyVpnConnectionRequest struct {
+	VpnConnectionId   *string
+	CustomerGatewayId *string
+	VpnGatewayId      *string
+	DryRun            *bool
+}
+
+// ModifyVpnConnectionResult is the structure of that name in the model.
+type ModifyVpnConnectionResult struct {
+	VpnConnection *VpnConnection `xml:"vpnConnection"`
+}
+
+// ModifyVpnTunnelOptionsRequest is the structure of that name in the model.
+type ModifyVpnTunnelOptionsRequest struct {
+	VpnConnectionId           *string
+	VpnTunnelOutsideIpAddress *string
+	TunnelOptions             *ModifyVpnTunnelOptionsSpecification
+	DryRun                    *bool
+	SkipTunnelReplacement     *bool
+}
+
+// ModifyVpnTunnelOptionsResult is the structure of that name in the model.
+type ModifyVpnTunnelOptionsResult struct {
+	VpnConnection *VpnConnection `xml:"vpnConnection"`
+}
+
+// ModifyVpnTunnelOptionsSpecification is the structure of that name in the model.
+type ModifyVpnTunnelOptionsSpecification struct {
+	TunnelInsideCidr           *string
+	PreSharedKey               *string
+	Phase1LifetimeSeconds      *int64
+	Phase2LifetimeSeconds      *int64
+	RekeyMarginTimeSeconds     *int64
+	RekeyFuzzPercentage        *int64
+	ReplayWindowSize           *int64
+	DPDTimeoutSeconds          *int64
+	DPDTimeoutAction           *string
+	Phase1EncryptionAlgorithms []*Phase1EncryptionAlgorithmsRequestListValue `wire:"Phase1EncryptionAlgorithm"`
+	Phase2EncryptionAlgorithms []*Phase2EncryptionAlgorithmsRequestListValue `wire:"Phase2EncryptionAlgorithm"`
+	Phase1IntegrityAlgorithms  []*Phase1IntegrityAlgorithmsRequestListValue  `wire:"Phase1IntegrityAlgorithm"`
+	Phase2IntegrityAlgorithms  []*Phase2IntegrityAlgorithmsRequestListValue  `wire:"Phase2IntegrityAlgorithm"`
+	Phase1DHGroupNumbers       []*Phase1DHGroupNumbersRequestListValue       `wire:"Phase1DHGroupNumber"`
+	Phase2DHGroupNumbers       []*Phase2DHGroupNumbersRequestListValue       `wire:"Phase2DHGroupNumber"`
+	IKEVersions                []*IKEVersionsRequestListValue                `wire:"IKEVersion"`
+	StartupAction              *string
+	LogOptions                 *VpnTunnelLogOptionsSpecification
+}
+
 // MonitorInstancesRequest is the structure of that name in the model.
 type MonitorInstancesRequest struct {
 	InstanceIds []string `wire:"InstanceId"`
@@ -7561,6 +7723,66 @@ type PerformanceFactorReference struct {
 // PerformanceFactorReferenceRequest is the structure of that name in the model.
 type PerformanceFactorReferenceRequest struct {
 	InstanceFamily *string
+}
+
+// Phase1DHGroupNumbersListValue is the structure of that name in the model.
+type Phase1DHGroupNumbersListValue struct {
+	Value *int64 `xml:"value"`
+}
+
+// Phase1DHGroupNumbersRequestListValue is the structure of that name in the model.
+type Phase1DHGroupNumbersRequestListValue struct {
+	Value *int64
+}
+
+// Phase1EncryptionAlgorithmsListValue is the structure of that name in the model.
+type Phase1EncryptionAlgorithmsListValue struct {
+	Value *string `xml:"value"`
+}
+
+// Phase1EncryptionAlgorithmsRequestListValue is the structure of that name in the model.
+type Phase1EncryptionAlgorithmsRequestListValue struct {
+	Value *string
+}
+
+// Phase1IntegrityAlgorithmsListValue is the structure of that name in the model.
+type Phase1IntegrityAlgorithmsListValue struct {
+	Value *string `xml:"value"`
+}
+
+// Phase1IntegrityAlgorithmsRequestListValue is the structure of that name in the model.
+type Phase1IntegrityAlgorithmsRequestListValue struct {
+	Value *string
+}
+
+// Phase2DHGroupNumbersListValue is the structure of that name in the model.
+type Phase2DHGroupNumbersListValue struct {
+	Value *int64 `xml:"value"`
+}
+
+// Phase2DHGroupNumbersRequestListValue is the structure of that name in the model.
+type Phase2DHGroupNumbersRequestListValue struct {
+	Value *int64
+}
+
+// Phase2EncryptionAlgorithmsListValue is the structure of that name in the model.
+type Phase2EncryptionAlgorithmsListValue struct {
+	Value *string `xml:"value"`
+}
+
+// Phase2EncryptionAlgorithmsRequestListValue is the structure of that name in the model.
+type Phase2EncryptionAlgorithmsRequestListValue struct {
+	Value *string
+}
+
+// Phase2IntegrityAlgorithmsListValue is the structure of that name in the model.
+type Phase2IntegrityAlgorithmsListValue struct {
+	Value *string `xml:"value"`
+}
+
+// Phase2IntegrityAlgorithmsRequestListValue is the structure of that name in the model.
+type Phase2IntegrityAlgorithmsRequestListValue struct {
+	Value *string
 }
 
 // Placement is the structure of that name in the model.
@@ -9217,6 +9439,31 @@ type TransitGatewayRouteTableRoute struct {
 	ResourceType    *string `xml:"resourceType"`
 }
 
+// TunnelOption is the structure of that name in the model.
+type TunnelOption struct {
+	OutsideIpAddress             *string                                `xml:"outsideIpAddress"`
+	TunnelInsideCidr             *string                                `xml:"tunnelInsideCidr"`
+	TunnelInsideIpv6Cidr         *string                                `xml:"tunnelInsideIpv6Cidr"`
+	PreSharedKey                 *string                                `xml:"preSharedKey"`
+	Phase1LifetimeSeconds        *int64                                 `xml:"phase1LifetimeSeconds"`
+	Phase2LifetimeSeconds        *int64                                 `xml:"phase2LifetimeSeconds"`
+	RekeyMarginTimeSeconds       *int64                                 `xml:"rekeyMarginTimeSeconds"`
+	RekeyFuzzPercentage          *int64                                 `xml:"rekeyFuzzPercentage"`
+	ReplayWindowSize             *int64                                 `xml:"replayWindowSize"`
+	DpdTimeoutSeconds            *int64                                 `xml:"dpdTimeoutSeconds"`
+	DpdTimeoutAction             *string                                `xml:"dpdTimeoutAction"`
+	Phase1EncryptionAlgorithms   []*Phase1EncryptionAlgorithmsListValue `xml:"phase1EncryptionAlgorithmSet>item"`
+	Phase2EncryptionAlgorithms   []*Phase2EncryptionAlgorithmsListValue `xml:"phase2EncryptionAlgorithmSet>item"`
+	Phase1IntegrityAlgorithms    []*Phase1IntegrityAlgorithmsListValue  `xml:"phase1IntegrityAlgorithmSet>item"`
+	Phase2IntegrityAlgorithms    []*Phase2IntegrityAlgorithmsListValue  `xml:"phase2IntegrityAlgorithmSet>item"`
+	Phase1DHGroupNumbers         []*Phase1DHGroupNumbersListValue       `xml:"phase1DHGroupNumberSet>item"`
+	Phase2DHGroupNumbers         []*Phase2DHGroupNumbersListValue       `xml:"phase2DHGroupNumberSet>item"`
+	IkeVersions                  []*IKEVersionsListValue                `xml:"ikeVersionSet>item"`
+	StartupAction                *string                                `xml:"startupAction"`
+	LogOptions                   *VpnTunnelLogOptions                   `xml:"logOptions"`
+	EnableTunnelLifecycleControl *bool                                  `xml:"enableTunnelLifecycleControl"`
+}
+
 // UnassignIpv6AddressesRequest is the structure of that name in the model.
 type UnassignIpv6AddressesRequest struct {
 	Ipv6Prefixes       []string `wire:"Ipv6Prefix"`
@@ -9365,6 +9612,16 @@ type ValidationError struct {
 // ValidationWarning is the structure of that name in the model.
 type ValidationWarning struct {
 	Errors []*ValidationError `xml:"errorSet>item"`
+}
+
+// VgwTelemetry is the structure of that name in the model.
+type VgwTelemetry struct {
+	AcceptedRouteCount *int64     `xml:"acceptedRouteCount"`
+	LastStatusChange   *time.Time `xml:"lastStatusChange"`
+	OutsideIpAddress   *string    `xml:"outsideIpAddress"`
+	Status             *string    `xml:"status"`
+	StatusMessage      *string    `xml:"statusMessage"`
+	CertificateArn     *string    `xml:"certificateArn"`
 }
 
 // Volume is the structure of that name in the model.
@@ -9678,6 +9935,58 @@ type VpcPeeringConnectionVpcInfo struct {
 	Region           *string                                 `xml:"region"`
 }
 
+// VpnConnection is the structure of that name in the model.
+type VpnConnection struct {
+	Category                     *string               `xml:"category"`
+	TransitGatewayId             *string               `xml:"transitGatewayId"`
+	VpnConcentratorId            *string               `xml:"vpnConcentratorId"`
+	CoreNetworkArn               *string               `xml:"coreNetworkArn"`
+	CoreNetworkAttachmentArn     *string               `xml:"coreNetworkAttachmentArn"`
+	GatewayAssociationState      *string               `xml:"gatewayAssociationState"`
+	Options                      *VpnConnectionOptions `xml:"options"`
+	Routes                       []*VpnStaticRoute     `xml:"routes>item"`
+	Tags                         []*Tag                `xml:"tagSet>item"`
+	VgwTelemetry                 []*VgwTelemetry       `xml:"vgwTelemetry>item"`
+	PreSharedKeyArn              *string               `xml:"preSharedKeyArn"`
+	VpnConnectionId              *string               `xml:"vpnConnectionId"`
+	State                        *string               `xml:"state"`
+	CustomerGatewayConfiguration *string               `xml:"customerGatewayConfiguration"`
+	Type                         *string               `xml:"type"`
+	CustomerGatewayId            *string               `xml:"customerGatewayId"`
+	VpnGatewayId                 *string               `xml:"vpnGatewayId"`
+}
+
+// VpnConnectionDeviceType is the structure of that name in the model.
+type VpnConnectionDeviceType struct {
+	VpnConnectionDeviceTypeId *string `xml:"vpnConnectionDeviceTypeId"`
+	Vendor                    *string `xml:"vendor"`
+	Platform                  *string `xml:"platform"`
+	Software                  *string `xml:"software"`
+}
+
+// VpnConnectionOptions is the structure of that name in the model.
+type VpnConnectionOptions struct {
+	EnableAcceleration                  *bool           `xml:"enableAcceleration"`
+	StaticRoutesOnly                    *bool           `xml:"staticRoutesOnly"`
+	LocalIpv4NetworkCidr                *string         `xml:"localIpv4NetworkCidr"`
+	RemoteIpv4NetworkCidr               *string         `xml:"remoteIpv4NetworkCidr"`
+	LocalIpv6NetworkCidr                *string         `xml:"localIpv6NetworkCidr"`
+	RemoteIpv6NetworkCidr               *string         `xml:"remoteIpv6NetworkCidr"`
+	OutsideIpAddressType                *string         `xml:"outsideIpAddressType"`
+	TransportTransitGatewayAttachmentId *string         `xml:"transportTransitGatewayAttachmentId"`
+	TunnelInsideIpVersion               *string         `xml:"tunnelInsideIpVersion"`
+	TunnelOptions                       []*TunnelOption `xml:"tunnelOptionSet>item"`
+	TunnelBandwidth                     *string         `xml:"tunnelBandwidth"`
+}
+
+// VpnConnectionOptionsSpecification is the structure of that name in the model.
+type VpnConnectionOptionsSpecification struct {
+	TunnelOptions         []*VpnTunnelOptionsSpecification
+	LocalIpv4NetworkCidr  *string
+	RemoteIpv4NetworkCidr *string
+	StaticRoutesOnly      *bool
+}
+
 // VpnGateway is the structure of that name in the model.
 type VpnGateway struct {
 	AmazonSideAsn    *int64           `xml:"amazonSideAsn"`
@@ -9687,6 +9996,45 @@ type VpnGateway struct {
 	Type             *string          `xml:"type"`
 	AvailabilityZone *string          `xml:"availabilityZone"`
 	VpcAttachments   []*VpcAttachment `xml:"attachments>item"`
+}
+
+// VpnStaticRoute is the structure of that name in the model.
+type VpnStaticRoute struct {
+	DestinationCidrBlock *string `xml:"destinationCidrBlock"`
+	Source               *string `xml:"source"`
+	State                *string `xml:"state"`
+}
+
+// VpnTunnelLogOptions is the structure of that name in the model.
+type VpnTunnelLogOptions struct {
+	CloudWatchLogOptions *CloudWatchLogOptions `xml:"cloudWatchLogOptions"`
+}
+
+// VpnTunnelLogOptionsSpecification is the structure of that name in the model.
+type VpnTunnelLogOptionsSpecification struct {
+	CloudWatchLogOptions *CloudWatchLogOptionsSpecification
+}
+
+// VpnTunnelOptionsSpecification is the structure of that name in the model.
+type VpnTunnelOptionsSpecification struct {
+	TunnelInsideCidr           *string
+	PreSharedKey               *string
+	Phase1LifetimeSeconds      *int64
+	Phase2LifetimeSeconds      *int64
+	RekeyMarginTimeSeconds     *int64
+	RekeyFuzzPercentage        *int64
+	ReplayWindowSize           *int64
+	DPDTimeoutSeconds          *int64
+	DPDTimeoutAction           *string
+	Phase1EncryptionAlgorithms []*Phase1EncryptionAlgorithmsRequestListValue `wire:"Phase1EncryptionAlgorithm"`
+	Phase2EncryptionAlgorithms []*Phase2EncryptionAlgorithmsRequestListValue `wire:"Phase2EncryptionAlgorithm"`
+	Phase1IntegrityAlgorithms  []*Phase1IntegrityAlgorithmsRequestListValue  `wire:"Phase1IntegrityAlgorithm"`
+	Phase2IntegrityAlgorithms  []*Phase2IntegrityAlgorithmsRequestListValue  `wire:"Phase2IntegrityAlgorithm"`
+	Phase1DHGroupNumbers       []*Phase1DHGroupNumbersRequestListValue       `wire:"Phase1DHGroupNumber"`
+	Phase2DHGroupNumbers       []*Phase2DHGroupNumbersRequestListValue       `wire:"Phase2DHGroupNumber"`
+	IKEVersions                []*IKEVersionsRequestListValue                `wire:"IKEVersion"`
+	StartupAction              *string
+	LogOptions                 *VpnTunnelLogOptionsSpecification
 }
 
 // AssociateDhcpOptionsResult is the answer to AssociateDhcpOptions, which says no more than that it succeeded.
@@ -9703,6 +10051,9 @@ type CreateNetworkAclEntryResult struct{}
 
 // CreateTagsResult is the answer to CreateTags, which says no more than that it succeeded.
 type CreateTagsResult struct{}
+
+// CreateVpnConnectionRouteResult is the answer to CreateVpnConnectionRoute, which says no more than that it succeeded.
+type CreateVpnConnectionRouteResult struct{}
 
 // DeleteCustomerGatewayResult is the answer to DeleteCustomerGateway, which says no more than that it succeeded.
 type DeleteCustomerGatewayResult struct{}
@@ -9745,6 +10096,12 @@ type DeleteVolumeResult struct{}
 
 // DeleteVpcResult is the answer to DeleteVpc, which says no more than that it succeeded.
 type DeleteVpcResult struct{}
+
+// DeleteVpnConnectionResult is the answer to DeleteVpnConnection, which says no more than that it succeeded.
+type DeleteVpnConnectionResult struct{}
+
+// DeleteVpnConnectionRouteResult is the answer to DeleteVpnConnectionRoute, which says no more than that it succeeded.
+type DeleteVpnConnectionRouteResult struct{}
 
 // DeleteVpnGatewayResult is the answer to DeleteVpnGateway, which says no more than that it succeeded.
 type DeleteVpnGatewayResult struct{}

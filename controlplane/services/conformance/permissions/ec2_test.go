@@ -103,6 +103,11 @@ func ec2Rows(w *world) {
 			store.VPNGateways.Put(tx, &model.VPNGateway{
 				ID: id("vgw", "VpnGatewayId", "EnableVgwRoutePropagation.GatewayId", "DisableVgwRoutePropagation.GatewayId"), Owned: own, Tags: tags,
 			}),
+			store.VPNConnections.Put(tx, &model.VPNConnection{
+				ID: id(ids.VPNConnection, "VpnConnectionId"), Owned: own, Tags: tags, Tunnels: []model.VPNTunnel{
+					{Outside: netip.MustParseAddr("100.127.0.201"), Inside: netip.MustParsePrefix("169.254.10.0/30")},
+				},
+			}),
 			store.PublicAccessExclusions.Put(tx, &model.PublicAccessExclusion{ID: id(ids.PublicExclusion, "ExclusionId"), Owned: own, Tags: tags}),
 			store.EgressOnlyGateways.Put(tx, &model.EgressOnlyGateway{ID: id("eigw", "EgressOnlyInternetGatewayId"), Owned: own, Tags: tags}),
 			store.DHCPOptions.Put(tx, &model.DHCPOptions{ID: id("dopt", "DhcpOptionsId"), Owned: own, Tags: tags}),
@@ -219,6 +224,9 @@ func ec2Requests(w *world) {
 		`CreateVolume {"AvailabilityZone":"$AvailabilityZone","Size":1,"VolumeType":"gp3"}`,
 		`CreateSnapshots {"InstanceSpecification":{"InstanceId":"$InstanceId"}}`,
 		`CreateImage {"InstanceId":"$InstanceId"}`,
+		`CreateVpnConnection {"Type":"ipsec.1","VpnGatewayId":"$VpnGatewayId","CustomerGatewayId":"$CustomerGatewayId",
+			"Options":{"TunnelOptions":[{"TunnelInsideCidr":"169.254.20.0/30"}]}}`,
+		`ModifyVpnTunnelOptions {"VpnConnectionId":"$VpnConnectionId","VpnTunnelOutsideIpAddress":"100.127.0.201","TunnelOptions":{}}`,
 		`CreateReplaceRootVolumeTask {"InstanceId":"$InstanceId"}`,
 		`CreateNetworkInsightsPath {"Source":"$NetworkInterfaceId","Destination":"$InternetGatewayId"}`,
 		`ModifySnapshotAttribute {"SnapshotId":"$SnapshotId","CreateVolumePermission":{

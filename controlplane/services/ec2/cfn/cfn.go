@@ -16,6 +16,7 @@ import (
 var Providers = []*provider.Provider{
 	vpc, vpcBlock, subnet, subnetBlock, peering, endpoint, flowLog,
 	internetGateway, gatewayAttachment, egressOnlyGateway, natGateway,
+	vpnGateway, customerGateway, vpnConnection, vpnConnectionRoute, routePropagation,
 	routeTable, route, routeTableAssociation, networkACL, networkACLEntry, networkACLAssociation,
 	securityGroup, ingress.provider(), egress.provider(),
 	address, addressAssociation, networkInterface, interfaceAttachment,

@@ -30,7 +30,7 @@ var route = &provider.Provider{
 	},
 	Read: readPart(func(r *provider.Resource) Map {
 		for _, found := range tableOf(r).Maps("Routes") {
-			if samePrefix(destination(found), destination(r.Props)) {
+			if found.Text("Origin") != "EnableVgwRoutePropagation" && samePrefix(destination(found), destination(r.Props)) {
 				nameRoute(r, found)
 				found["CidrBlock"] = destination(found)
 				return found

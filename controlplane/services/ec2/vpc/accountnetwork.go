@@ -4,10 +4,10 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"math/rand/v2"
 	"net/netip"
 	"slices"
 
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -244,21 +244,14 @@ func (n *accountNetwork) giveVNIs() error {
 	return nil
 }
 
-// firstVNI leaves the lowest VNIs free, because administrators assign those by hand.
-const firstVNI, endVNI = 4096, 1 << 24
-
 // giveVNI writes a subnet with a free VXLAN network identifier, unless it has one.
 func giveVNI(tx *store.Tx, s *model.Subnet) error {
 	if s.VNI != 0 {
 		return nil
 	}
 	with := *s
-	for {
-		with.VNI = firstVNI + rand.IntN(endVNI-firstVNI)
-		if err := store.Subnets.Put(tx, &with); !errors.Is(err, store.ErrExists) {
-			return err
-		}
-	}
+	with.VNI = lifecycle.PickVNI(tx)
+	return store.Subnets.Put(tx, &with)
 }
 
 // freeBlock returns the first block of a size within a prefix that overlaps none of

@@ -96,6 +96,11 @@ func checkBlockRoutes(c *action.Call, v *model.VPC, p netip.Prefix) error {
 			}
 		}
 	}
+	if g := store.VPNGatewaysByVPC.First(c, v.ID); g != nil {
+		if err := checkGatewayRoutes(c, g.ID, v.ID, []netip.Prefix{p}); err != nil {
+			return err
+		}
+	}
 	for x := range store.PeeringsByVPC.All(c, v.ID) {
 		other := store.VPCs.Get(c, x.Other(v.ID).VPC)
 		if x.State == model.PeeringActive && other != nil && overlapsAny(other.CIDRs(), p) {

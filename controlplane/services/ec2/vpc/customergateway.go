@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -51,16 +52,14 @@ func parseCustomerGateway(in *gen.CreateCustomerGatewayRequest) (*model.Customer
 	}
 	text := cmp.Or(in.IpAddress, in.PublicIp) // PublicIp is the older name
 	switch {
-	case text == nil:
-		return nil, resource.MissingParameter("ipAddress")
 	case in.PublicIp != nil && *in.PublicIp != *text:
 		return nil, apierr.New("InvalidParameterCombination", "Specify either IpAddress or PublicIp, not both.")
 	case len(ptr.Val(in.DeviceName)) > maxDeviceName:
 		return nil, apierr.New("InvalidParameterValue", "The device name exceeds the maximum length of %d characters.", maxDeviceName)
 	}
-	address, err := netip.ParseAddr(*text)
-	if err != nil || address.Zone() != "" || !address.IsGlobalUnicast() {
-		return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter ipAddress is invalid. Expecting a unicast address.", apierr.Clip(*text))
+	address, err := customerAddress(text)
+	if err != nil {
+		return nil, err
 	}
 	asn, err := customerASN(in)
 	if err != nil {
@@ -68,6 +67,20 @@ func parseCustomerGateway(in *gen.CreateCustomerGatewayRequest) (*model.Customer
 	}
 	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "customer-gateway")
 	return &model.CustomerGateway{Address: address, ASN: asn, DeviceName: ptr.Val(in.DeviceName), Tags: tags["customer-gateway"].Clone()}, err
+}
+
+// customerAddress parses a request's address. A device whose address changes has none. EC2 allows that only with a
+// certificate, but here each tunnel has its own address, which tells which key applies.
+func customerAddress(text *string) (netip.Addr, error) {
+	if text == nil {
+		return netip.Addr{}, nil
+	}
+
+	address, err := netip.ParseAddr(*text)
+	if err != nil || address.Zone() != "" || !address.IsGlobalUnicast() {
+		return address, apierr.New("InvalidParameterValue", "Value (%s) for parameter ipAddress is invalid. Expecting a unicast address.", apierr.Clip(*text))
+	}
+	return address, nil
 }
 
 // customerASN returns a request's ASN. EC2 has a separate parameter for the numbers that do not fit in 31 bits.
@@ -91,8 +104,11 @@ func (a *API) createCustomerGateway(c *action.Call, in *gen.CreateCustomerGatewa
 	if err != nil {
 		return nil, err
 	}
+	if !g.Address.IsValid() && !c.Knows(schema.VPNConnections) {
+		return nil, store.ErrUpgrading
+	}
 	for old := range resource.OwnedRows(store.CustomerGatewaysByAccount)(c) {
-		if old.Address == g.Address && old.ASN == g.ASN && old.DeviceName == g.DeviceName {
+		if g.Address.IsValid() && old.Address == g.Address && old.ASN == g.ASN && old.DeviceName == g.DeviceName {
 			return &gen.CreateCustomerGatewayResult{CustomerGateway: toCustomerGateway(old)}, nil
 		}
 	}
@@ -130,7 +146,7 @@ func (a *API) describeCustomerGateways(c *action.Call, in *gen.DescribeCustomerG
 
 func toCustomerGateway(g *model.CustomerGateway) *gen.CustomerGateway {
 	out := &gen.CustomerGateway{
-		CustomerGatewayId: &g.ID, State: new("available"), Type: new(vpnType), IpAddress: new(g.Address.String()),
+		CustomerGatewayId: &g.ID, State: new("available"), Type: new(vpnType), IpAddress: addr(g.Address),
 		DeviceName: ptr.NonZero(g.DeviceName), Tags: resource.TagsOrEmpty(g.Tags),
 	}
 	asn := strconv.FormatInt(g.ASN, 10)
@@ -146,6 +162,9 @@ func (a *API) deleteCustomerGateway(c *action.Call, in *gen.DeleteCustomerGatewa
 	g, err := customerGateways.Require(c, *in.CustomerGatewayId)
 	if err != nil {
 		return nil, err
+	}
+	if v := store.VPNConnectionsByCustomerGateway.First(c, g.ID); v != nil {
+		return nil, apierr.New("IncorrectState", "The customer gateway %s is used by the VPN connection %s. Delete that first.", g.ID, v.ID)
 	}
 	return &gen.DeleteCustomerGatewayResult{}, customerGateways.Delete(c, g)
 }

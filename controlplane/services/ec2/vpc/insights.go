@@ -23,7 +23,7 @@ import (
 func (a *API) registerInsights(r *wire.Registry[*action.Call]) {
 	create := wire.Spec{Name: "CreateNetworkInsightsPath", Resource: "+network-insights-path instance internet-gateway network-interface vpc-peering-connection", Mutates: true}
 	start := wire.Spec{Name: "StartNetworkInsightsAnalysis", Resource: "+network-insights-analysis network-insights-path", Mutates: true}
-	create.Partial = "only between instances, network interfaces and internet gateways"
+	create.Partial = "only between instances, network interfaces, internet gateways and VPN connections"
 	start.Partial = "no intermediate components, no additional accounts"
 	wire.Handle(r, create, a.createNetworkInsightsPath)
 	wire.Check(r, "CreateNetworkInsightsPath", resource.Parses(parseInsightsPath))
@@ -41,12 +41,13 @@ func insightsEnd(parameter, s string) (string, error) {
 	if arn.Is(s) {
 		id = s[strings.LastIndexByte(s, '/')+1:]
 	}
-	for _, k := range []resource.IDKind{resource.Instances.Kind, resource.Interfaces.Kind, resource.InternetGateways.Kind} {
+	for _, k := range []resource.IDKind{resource.Instances.Kind, resource.Interfaces.Kind, resource.InternetGateways.Kind, vpnConnections.Kind} {
 		if strings.HasPrefix(id, k.Prefix+"-") {
 			return id, k.Check(id)
 		}
 	}
-	return "", apierr.New("InvalidParameterValue", "Value (%s) for parameter %s is invalid. Expecting an instance, a network interface or an internet gateway.", apierr.Clip(s), parameter)
+	return "", apierr.New("InvalidParameterValue", "Value (%s) for parameter %s is invalid. Expecting an instance, a network interface, an internet gateway or a VPN connection.",
+		apierr.Clip(s), parameter)
 }
 
 // parseInsightsPath checks all values of a request.
@@ -123,6 +124,8 @@ func ownEnd(c *action.Call, id string) (err error) {
 		_, err = resource.Interfaces.Require(c, id)
 	case strings.HasPrefix(id, ids.InternetGateway+"-"):
 		_, err = resource.InternetGateways.Require(c, id)
+	case strings.HasPrefix(id, ids.VPNConnection+"-"):
+		_, err = vpnConnections.Require(c, id)
 	default:
 		_, err = resource.Instances.Require(c, id)
 	}
@@ -200,7 +203,7 @@ func arnOf(o model.Owned, id string) *string {
 		ids.Instance: "instance", ids.Interface: "network-interface", ids.InternetGateway: "internet-gateway", ids.InsightsPath: "network-insights-path",
 		ids.InsightsResult: "network-insights-analysis", ids.SecurityGroup: "security-group", ids.NetworkACL: "network-acl", ids.RouteTable: "route-table",
 		ids.NATGateway: "natgateway", ids.Peering: "vpc-peering-connection", ids.Subnet: "subnet", ids.VPC: "vpc", ids.VPNGateway: "vpn-gateway",
-		ids.EgressOnly: "egress-only-internet-gateway",
+		ids.EgressOnly: "egress-only-internet-gateway", ids.VPNConnection: "vpn-connection",
 	}
 	prefix, _, _ := strings.Cut(id, "-")
 	return new(o.ARNOf("ec2", types[prefix]+"/"+id))

@@ -166,6 +166,8 @@ func toObstacle(r store.Reader, o model.Owned, x model.Obstacle) *gen.Explanatio
 		out.InternetGateway = out.Component
 	case model.HopVPNGateway:
 		out.VpnGateway = out.Component
+	case model.HopVPN:
+		out.VpnConnection = out.Component
 	case model.HopNAT:
 		out.NatGateway = out.Component
 	case model.HopPeering:

@@ -105,7 +105,7 @@ func TestSubnetsHaveVNIs(t *testing.T) {
 	w.ensureNetwork("eu-central-1a", "eu-central-1b", "eu-central-1c")
 	seen := map[int]string{}
 	for s := range store.Subnets.List(w.DB.Stale()) {
-		if other := seen[s.VNI]; s.VNI < firstVNI || s.VNI >= endVNI || other != "" {
+		if other := seen[s.VNI]; s.VNI < 4096 || s.VNI >= 1<<24 || other != "" {
 			t.Errorf("%s has VNI %d, %s too", s.ID, s.VNI, other)
 		}
 		seen[s.VNI] = s.ID

@@ -7,6 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/routerbox"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -70,7 +71,7 @@ func routeTableAssociated(t routeTableRow) []string {
 // eachRoute builds a filter on a field of the routes in the response.
 func eachRoute(of func(*gen.Route) *string) func(routeTableRow) []string {
 	return func(t routeTableRow) (out []string) {
-		for _, r := range t.Row.Routes {
+		for _, r := range routerbox.AllRoutes(t.Reader, t.Row) {
 			if v := of(toRoute(t.Reader, t.Row, r)); v != nil {
 				out = append(out, *v)
 			}
@@ -92,7 +93,7 @@ func toRouteTable(row routeTableRow) *gen.RouteTable {
 		VpcId:           &t.VPC,
 		Associations:    []*gen.RouteTableAssociation{},
 		PropagatingVgws: toPropagatingGateways(t),
-		Routes:          kit.Map(t.Routes, func(r model.Route) *gen.Route { return toRoute(row.Reader, t, r) }),
+		Routes:          kit.Map(routerbox.AllRoutes(row.Reader, t), func(r model.Route) *gen.Route { return toRoute(row.Reader, t, r) }),
 		Tags:            resource.TagsOrEmpty(t.Tags),
 	}
 	if t.Main {

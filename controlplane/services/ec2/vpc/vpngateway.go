@@ -7,6 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/routerbox"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -23,8 +24,7 @@ const (
 )
 
 func (a *API) registerVPNGateways(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "CreateVpnGateway", Resource: "+vpn-gateway", Mutates: true,
-		Partial: "there are no VPN connections, so the gateway drops all packets"}, a.createVPNGateway)
+	wire.Handle(r, wire.Spec{Name: "CreateVpnGateway", Resource: "+vpn-gateway", Mutates: true}, a.createVPNGateway)
 	wire.Check(r, "CreateVpnGateway", checkCreateVPNGateway)
 	wire.Handle(r, wire.Spec{Name: "DescribeVpnGateways"}, a.describeVPNGateways)
 	wire.Handle(r, wire.Spec{Name: "AttachVpnGateway", Resource: "vpn-gateway vpc", Mutates: true}, a.attachVPNGateway)
@@ -133,9 +133,16 @@ func (a *API) attachVPNGateway(c *action.Call, in *gen.AttachVpnGatewayRequest) 
 	case store.VPNGatewaysByVPC.Has(c, v.ID):
 		return nil, apierr.New("VpnGatewayAttachmentLimitExceeded", "The VPC %s already has a virtual private gateway. Detach it first.", v.ID)
 	}
+	if err := checkGatewayRoutes(c, g.ID, v.ID, v.CIDRs()); err != nil {
+		return nil, err
+	}
+
 	next := *g
 	next.VPC = v.ID
-	return out, store.VPNGateways.Put(c.Tx, &next)
+	if err := store.VPNGateways.Put(c.Tx, &next); err != nil {
+		return nil, err
+	}
+	return out, routerbox.Renumber(c.Tx, g.ID)
 }
 
 func (a *API) detachVPNGateway(c *action.Call, in *gen.DetachVpnGatewayRequest) (*gen.DetachVpnGatewayResult, error) {
@@ -159,6 +166,9 @@ func (a *API) deleteVPNGateway(c *action.Call, in *gen.DeleteVpnGatewayRequest) 
 	}
 	if g.VPC != "" {
 		return nil, apierr.New("IncorrectState", "The gateway %s is attached to %s. Detach it before you delete it.", g.ID, g.VPC)
+	}
+	if v := store.VPNConnectionsByGateway.First(c, g.ID); v != nil {
+		return nil, apierr.New("IncorrectState", "The gateway %s has the VPN connection %s. Delete that first.", g.ID, v.ID)
 	}
 	for t := range resource.OwnedRows(store.RouteTablesByAccount)(c) {
 		if err := endPropagation(c, t, g.ID); err != nil {

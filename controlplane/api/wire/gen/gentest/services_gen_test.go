@@ -406,6 +406,30 @@ var services = []service{
 		"AttachVpnGateway":    func() (input, output) { return new(gen.AttachVpnGatewayRequest), new(gen.AttachVpnGatewayResult) },
 		"DetachVpnGateway":    func() (input, output) { return new(gen.DetachVpnGatewayRequest), new(gen.DetachVpnGatewayResult) },
 		"DeleteVpnGateway":    func() (input, output) { return new(gen.DeleteVpnGatewayRequest), new(gen.DeleteVpnGatewayResult) },
+		"CreateVpnConnection": func() (input, output) { return new(gen.CreateVpnConnectionRequest), new(gen.CreateVpnConnectionResult) },
+		"DescribeVpnConnections": func() (input, output) {
+			return new(gen.DescribeVpnConnectionsRequest), new(gen.DescribeVpnConnectionsResult)
+		},
+		"ModifyVpnConnection": func() (input, output) { return new(gen.ModifyVpnConnectionRequest), new(gen.ModifyVpnConnectionResult) },
+		"ModifyVpnConnectionOptions": func() (input, output) {
+			return new(gen.ModifyVpnConnectionOptionsRequest), new(gen.ModifyVpnConnectionOptionsResult)
+		},
+		"ModifyVpnTunnelOptions": func() (input, output) {
+			return new(gen.ModifyVpnTunnelOptionsRequest), new(gen.ModifyVpnTunnelOptionsResult)
+		},
+		"DeleteVpnConnection": func() (input, output) { return new(gen.DeleteVpnConnectionRequest), new(gen.DeleteVpnConnectionResult) },
+		"CreateVpnConnectionRoute": func() (input, output) {
+			return new(gen.CreateVpnConnectionRouteRequest), new(gen.CreateVpnConnectionRouteResult)
+		},
+		"DeleteVpnConnectionRoute": func() (input, output) {
+			return new(gen.DeleteVpnConnectionRouteRequest), new(gen.DeleteVpnConnectionRouteResult)
+		},
+		"GetVpnConnectionDeviceTypes": func() (input, output) {
+			return new(gen.GetVpnConnectionDeviceTypesRequest), new(gen.GetVpnConnectionDeviceTypesResult)
+		},
+		"GetVpnConnectionDeviceSampleConfiguration": func() (input, output) {
+			return new(gen.GetVpnConnectionDeviceSampleConfigurationRequest), new(gen.GetVpnConnectionDeviceSampleConfigurationResult)
+		},
 		"EnableVgwRoutePropagation": func() (input, output) {
 			return new(gen.EnableVgwRoutePropagationRequest), new(gen.EnableVgwRoutePropagationResult)
 		},

@@ -38,6 +38,10 @@ var maybeEmpty = []string{
 	"ModifyInstancePlacementRequest.GroupName", // removes the instance from its group
 }
 
+// pairs lists the shapes of EC2's lists of two structures whose positions matter. An empty structure has no parameters, so
+// a request may have only the second.
+var pairs = []string{"VpnTunnelOptionsSpecificationsList"}
+
 // generator emits the code of one service.
 type generator struct {
 	*model

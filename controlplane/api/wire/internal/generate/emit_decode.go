@@ -113,6 +113,9 @@ func (g *generator) decodeItems(f, name string, flat bool, enums map[string]bool
 	if !g.isEC2() && (!g.isREST() || g.isRESTXML()) && !s.Flattened && !flat {
 		wrap = g.itemName(s)
 	}
+	if slices.Contains(pairs, name) {
+		g.printf("if k.Kid(\"2\") != nil && len(k.Kids()) == 1 {\n%s = append(%s, new(%s))\n}\n", f, f, s.Member.Shape)
+	}
 	g.printf("for k := range d.Items(k, %q) {\n", wrap)
 	g.decodeItem(f+" = append("+f+", %s)", s.Member.Shape, enums)
 	g.printf("}\n")

@@ -21,6 +21,7 @@ const listings = {
   endpoint: ["DescribeVpcEndpoints", "vpcEndpointSet", "vpcEndpointId"],
   peering: ["DescribeVpcPeeringConnections", "vpcPeeringConnectionSet", "vpcPeeringConnectionId"],
   vpn: ["DescribeVpnGateways", "vpnGatewaySet", "vpnGatewayId"],
+  siteVpn: ["DescribeVpnConnections", "vpnConnectionSet", "vpnConnectionId"],
   clientVpn: ["DescribeClientVpnEndpoints", "clientVpnEndpoint", "clientVpnEndpointId"],
 } as const;
 
@@ -50,8 +51,8 @@ export async function describe(region: string, kind: Kind, filters: Filters = {}
   const [action, member] = listings[kind];
   const listed = await ec2Pages(region, action, member, filtered(filters));
 
-  // The API still lists a deleted endpoint or virtual private gateway for an hour.
-  const lingers = kind === "endpoint" || kind === "vpn";
+  // The API still lists a deleted endpoint, virtual private gateway or VPN connection for an hour.
+  const lingers = kind === "endpoint" || kind === "vpn" || kind === "siteVpn";
   return listed.filter((n) => !lingers || n.text("state") !== "deleted").map((n) => resourceOf(region, kind, n));
 }
 

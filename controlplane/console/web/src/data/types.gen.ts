@@ -2698,4 +2698,16 @@ export interface Recipes {
     readonly "client_certificate": string;
     readonly "managed": boolean;
   };
+  readonly "vpn-link": {
+    readonly "name": string;
+    readonly "vpc": string;
+    readonly "networks": ReadonlyArray<string> | null;
+    readonly "wireguard": boolean;
+    readonly "peer_address": string;
+    readonly "peer_port": number;
+    readonly "peer_key": string;
+  };
+  readonly "vpn-unlink": {
+    readonly "id": string;
+  };
 }

@@ -6,7 +6,7 @@ import { activePeerings, withKind } from "../data/vpc-delete.ts";
 import type { Choice, Form, FormField } from "../parts/form.ts";
 import { net } from "../words/network.ts";
 import { attachedTo } from "./gateways.ts";
-import { createInVpcForm, instanceChoices, nameField } from "./network-fields.ts";
+import { choiceOf, createInVpcForm, instanceChoices, nameField } from "./network-fields.ts";
 
 const w = net.route;
 
@@ -49,15 +49,19 @@ function targetParam(id: string): Params {
   return { [name ?? "GatewayId"]: id };
 }
 
+const vpnGatewaysOf = (region: string, vpc: string): Promise<Resource[]> =>
+  describe(region, "vpn", { "attachment.vpc-id": vpc, "attachment.state": "attached" });
+
 async function targetChoices({ region, node }: Resource): Promise<Choice[]> {
   const vpc = node.text("vpcId");
-  const [internet, nats, peerings, instances, egress] = await Promise.all([
+  const [internet, nats, peerings, instances, egress, vpns] = await Promise.all([
     describe(region, "internet", { "attachment.vpc-id": vpc }), describe(region, "nat", { "vpc-id": vpc, state: ["pending", "available"] }),
     activePeerings(region, vpc), instanceChoices((i) => i.vpc === vpc), ifPermitted(describe(region, "egress")),
+    ifPermitted(vpnGatewaysOf(region, vpc)),
   ]);
   const ownEgress = egress?.filter((g) => attachedTo(g) === vpc) ?? [];
   return [
-    ...[...internet, ...ownEgress, ...nats, ...peerings].map((r) => ({ value: r.id, label: withKind(r) })),
+    ...[...internet, ...ownEgress, ...nats, ...peerings, ...(vpns ?? [])].map((r) => ({ value: r.id, label: withKind(r) })),
     ...instances.map((c) => ({ ...c, label: `${net.kinds.instance} ${c.label}` })),
   ];
 }
@@ -83,4 +87,18 @@ export const deleteRouteForm = (table: Resource, route: Node): Form => ({
   danger: true,
   text: w.goes(destinationOf(route)),
   run: () => ec2(table.region, "DeleteRoute", { RouteTableId: table.id, ...destinationParam(destinationOf(route)) }),
+});
+
+export const propagationForm = ({ region, id, node }: Resource): Form => ({
+  action: w.propagation,
+  fields: [
+    {
+      kind: "select", name: "gateway", label: w.vpnGateway, none: w.noVpnGateway,
+      choices: async () => (await vpnGatewaysOf(region, node.text("vpcId"))).map(choiceOf),
+    },
+    { kind: "check", name: "enabled", label: w.propagate, initial: node.list("propagatingVgwSet").length > 0 },
+  ],
+  run: (v) => ec2(region, v.checked("enabled") ? "EnableVgwRoutePropagation" : "DisableVgwRoutePropagation", {
+    RouteTableId: id, GatewayId: v.text("gateway"),
+  }),
 });

@@ -3,7 +3,8 @@ import type { VNode } from "preact";
 import { cloud } from "../data/cloud.ts";
 import { describe, isMainTable, labelsOf, type Resource } from "../data/resources.ts";
 import {
-  addRouteForm, createTableForm, deleteRouteForm, deleteTableForm, destinationOf, renameTableForm, replaceRouteForm, subnetAssociations, targetOf,
+  addRouteForm, createTableForm, deleteRouteForm, deleteTableForm, destinationOf, propagationForm, renameTableForm, replaceRouteForm,
+  subnetAssociations, targetOf,
 } from "../forms/routes.ts";
 import { useResource } from "../parts/answer.ts";
 import { Id, Link, instance } from "../parts/cells.tsx";
@@ -31,13 +32,15 @@ export const RouteTables = (): VNode => (
 );
 
 async function routeRows({ region, id }: Resource): Promise<Row[]> {
-  const [tables, label] = await Promise.all([describe(region, "table", { "route-table-id": id }), labelsOf(region, "internet", "egress", "nat", "peering")]);
+  const [tables, label] = await Promise.all([describe(region, "table", { "route-table-id": id }), labelsOf(region, "internet", "egress", "nat", "peering", "vpn")]);
   return tables.flatMap((table) => table.node.list("routeSet").map((route) => {
-    const to = targetOf(route), fixed = to === "local" || to.startsWith("vpce-");
+    const to = targetOf(route), propagated = route.text("origin") === "EnableVgwRoutePropagation";
+    const fixed = propagated || to === "local" || to.startsWith("vpce-");
+    const name = propagated ? net.route.propagatedBy(label(to)) : label(to);
     const lost = route.text("state") === "blackhole" && <p class="poor">{net.route.blackhole}</p>;
     return {
-      id: destinationOf(route),
-      cells: [destinationOf(route), <>{to.startsWith("i-") ? instance(to) : <span class="name">{label(to)}</span>}{lost}</>],
+      id: propagated ? `${destinationOf(route)} propagated` : destinationOf(route), // a static route can have the same destination
+      cells: [destinationOf(route), <>{to.startsWith("i-") ? instance(to) : <span class="name">{name}</span>}{lost}</>],
       actions: fixed ? [] : [formAction(net.route.replace, () => replaceRouteForm(table, route)), formAction(net.delete, () => deleteRouteForm(table, route))],
     };
   }));
@@ -54,7 +57,7 @@ export function RouteTable({ id }: { id: string }): VNode {
         <Id of={id} />
       </Head>
       <List
-        global title={net.route.title} none="" create={[addRouteForm(table)]}
+        global title={net.route.title} none="" create={[addRouteForm(table), propagationForm(table)]}
         columns={[["Destination"], ["Target", "long"]]} load={() => routeRows(table)}
       />
     </>

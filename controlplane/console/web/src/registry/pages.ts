@@ -352,6 +352,17 @@ export const pages: readonly Page[] = [
     view: async () => (await import("../pages/client-vpn.tsx")).ClientVpn,
   }),
   page({
+    title: "Site-to-site VPN", addresses: ["/network/site-vpn"], group: "Advanced network",
+    keywords: "wireguard ipsec tunnel link office", finds: ["vpnConnections"], command: "DescribeVpnConnections",
+    manual: "how-to/site-vpn",
+    view: async () => (await import("../pages/site-vpn.tsx")).SiteVpns,
+  }),
+  page({
+    title: "VPN connection", addresses: ["/network/{id:vpn-}"], parent: "/network/site-vpn",
+    command: "DescribeVpnConnections",
+    view: async () => (await import("../pages/site-vpn.tsx")).SiteVpn,
+  }),
+  page({
     title: "PrivateLink", addresses: ["/network/privatelink"], group: "Advanced network",
     keywords: "interface endpoints services",
     finds: ["endpointServices", "endpoints"], command: "DescribeVpcEndpointServiceConfigurations",

@@ -81,6 +81,7 @@ export const finders = {
   natGateways: networkKind("NAT gateway", "nat"),
   egressGateways: networkKind("egress-only gateway", "egress"),
   vpnEndpoints: networkPages("Client VPN endpoint", "clientVpn", "description", "dnsName"),
+  vpnConnections: networkPages("VPN connection", "siteVpn"),
   endpointServices: ec2Kind("endpoint service", ["DescribeVpcEndpointServiceConfigurations", "serviceConfigurationSet", "serviceId"], ["serviceName"]),
   endpoints: regional("endpoint", (r) => describe(r, "endpoint", { "vpc-endpoint-type": "Interface" }), (x) => fromNode(x.node, x.id, ["serviceName"])),
   mirrorSessions: networkKind("mirror session", "mirrorSession"),

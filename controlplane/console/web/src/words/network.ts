@@ -16,7 +16,8 @@ export const net = {
     vpc: "VPC", subnet: "subnet", table: "route table", acl: "network ACL", group: "security group", internet: "internet gateway",
     egress: "egress-only gateway", nat: "NAT gateway", address: "Elastic IP", instance: "instance", interface: "network interface",
     balancer: "load balancer", endpoint: "VPC endpoint", peering: "peering connection", vpn: "virtual private gateway",
-    clientVpn: "Client VPN endpoint", mirrorSession: "mirror session", mirrorTarget: "mirror target", mirrorFilter: "mirror filter",
+    siteVpn: "VPN connection", clientVpn: "Client VPN endpoint",
+    mirrorSession: "mirror session", mirrorTarget: "mirror target", mirrorFilter: "mirror filter",
   },
   vpc: {
     title: "VPCs",
@@ -76,6 +77,11 @@ export const net = {
       [...(main && subnets === 0 ? [] : [plural(subnets, "subnet")]), ...(main ? ["subnets without their own table"] : [])].join(", and "),
   },
   route: {
+    propagation: "Set propagation",
+    propagate: "Add routes to the networks of the gateway's VPN connections",
+    propagatedBy: (gateway: string): string => `${gateway} (propagated)`,
+    vpnGateway: "Virtual private gateway",
+    noVpnGateway: "The VPC has no virtual private gateway. It gets one with its first site-to-site VPN connection.",
     title: "Routes",
     add: "Add route",
     destination: "Destination",

@@ -54,6 +54,12 @@ func (r *Type[P]) taggable() Taggable {
 		},
 		Put: func(c *action.Call, id string, tags model.Tags) error {
 			row := shallowCopy(r.Table.Get(c, id)).(P)
+			if r.CheckTags != nil {
+				if err := r.CheckTags(row, tags); err != nil {
+					return err
+				}
+			}
+
 			*r.tagsOf(row) = tags
 			return r.Table.Put(c.Tx, row)
 		},

@@ -17,6 +17,8 @@ type Type[P OwnedRow] struct {
 	Name  string // in ARNs and tag specifications
 	Kind  IDKind
 	Table *store.Table[P]
+	// CheckTags, if it is set, can refuse the new tags of a row. It is for tags that are settings.
+	CheckTags func(row P, tags model.Tags) error
 
 	byAccount *store.Index[P]
 	id, tags  int // the indexes of these fields in the row

@@ -104,7 +104,6 @@ Cases:
     Create: {VpcId: !Ref Vpc, InternetGatewayId: !Ref Gateway}
     Ref: IGW\|vpc-\w+
     Changes: [{VpcId: !Ref Vpc2}, {InternetGatewayId: !Ref Gateway2}]
-    Untested: {VpnGatewayId: no template can create a VPN gateway}
 
   - Type: AWS::EC2::NatGateway
     Given:

@@ -1,0 +1,28 @@
+/** The texts of the pages for site-to-site VPN connections. */
+export const siteVpn = {
+  title: "Site-to-site VPN connections",
+  none: "No connections. To connect two Micas, run “mica vpn link NAME --to-profile PROFILE”.",
+  create: "Create connection",
+  help: "Connects a VPC to a router at another site. The VPC's route tables get routes to that site. Security groups must also allow its addresses.",
+  protocol: "Protocol",
+  networks: "Networks at the other site",
+  networksHelp: "CIDR blocks, separated by spaces. They must not overlap the VPC.",
+  peerAddress: "Router's address",
+  peerAddressHelp: "With a fixed public IPv4 address, this cloud opens the tunnel, and may be behind NAT. Without one, the router opens it.",
+  peerKey: "Router's public key",
+  peerKeyHelp: "On the router, run: wg genkey | tee private.key | wg pubkey",
+  setPeerKey: "Set public key",
+  delete: "Delete connection",
+  goes: (name: string): string => `${name} is deleted with its routes and keys. Gateways that were created for it are deleted too.`,
+  download: "Download configuration",
+  downloadHelp: "For wg-quick or swanctl on the router. It contains a secret key.",
+  fromBgp: "from BGP",
+  tunnel: { title: "Tunnels", up: "up", down: "down" },
+  route: {
+    title: "Routes",
+    none: "No routes. The connection carries no packets.",
+    add: "Add route",
+    destination: "Network at the other site",
+    goes: (block: string): string => `The connection no longer carries packets to or from ${block}.`,
+  },
+};
