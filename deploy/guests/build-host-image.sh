@@ -2,18 +2,19 @@
 # Builds the disk of a Debian 13 host for internal/test/hosttest: systemd, AppArmor, the distribution's kernel, sshd, and the
 # packages that Mica's package depends on and recommends. Mica itself is not installed.
 #
-#   deploy/guests/build-host-image.sh OUT.qcow2 [used|ceph|efs|cross]      as root on Debian; needs mmdebstrap, e2fsprogs and qemu-utils
+#   deploy/guests/build-host-image.sh OUT.qcow2 [used|ceph|efs|cross|vpn]      as root on Debian; needs mmdebstrap, e2fsprogs and qemu-utils
 #
 # With "used", the disk also has what an owner may already run: ufw, firewalld, Docker, NetworkManager and SELinux's policy.
 # Their services are disabled, so that the test can configure them first. With "ceph", it has the packages of docs/how-to/ceph.md.
-# With "efs", it has NFS-Ganesha and an NFS client. With "cross", it can also emulate arm64 guests.
+# With "efs", it has NFS-Ganesha and an NFS client. With "cross", it can also emulate arm64 guests. With "vpn", it has
+# strongSwan and BIRD, but nothing that can encrypt a tunnel in user space.
 #
 # The disk has no boot loader. QEMU starts it with OUT.vmlinuz and OUT.initrd, which are written beside it. The disk has no
 # login either: pass a public key as the systemd credential ssh.authorized_keys.root.
 #
 # The packages come from the Debian mirror that this machine uses. No loop device or mount of the image is used.
 set -euo pipefail
-out=${1:?usage: build-host-image.sh OUT.qcow2 [used|ceph|efs|cross]}
+out=${1:?usage: build-host-image.sh OUT.qcow2 [used|ceph|efs|cross|vpn]}
 variant=${2:-}
 suite=trixie
 say() { echo "build-host-image: $*" >&2; }
@@ -54,6 +55,8 @@ elif [ "$variant" = efs ]; then
     packages+=,nfs-ganesha,nfs-ganesha-vfs,e2fsprogs,nfs-common
 elif [ "$variant" = cross ]; then
     packages+=,qemu-system-arm,qemu-efi-aarch64
+elif [ "$variant" = vpn ]; then
+    packages+=,charon-systemd,libstrongswan-standard-plugins,wireguard-tools,bird2
 fi
 
 # The initramfs has only the modules of the root disk. It is built once and unpacked quickly.

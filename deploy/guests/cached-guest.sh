@@ -1,16 +1,16 @@
 #!/bin/bash
 # Prints the path of a test guest's image, building it first unless the cache holds the one that these scripts make.
 #
-#   deploy/guests/cached-guest.sh tiny|tiny-ssh|tiny-arm64|installer|debian|debian-no-aslr|debian-official|host|used-host|ceph-host|efs-host|cross-host
+#   deploy/guests/cached-guest.sh tiny|tiny-ssh|tiny-arm64|installer|debian|debian-no-aslr|debian-official|host|used-host|ceph-host|efs-host|cross-host|vpn-host
 #
 # The cache is $MICA_CACHE or ~/.cache/mica: NAME.qcow2 with NAME.key beside it, the hash of what the image is made from.
-# The images host, used-host, ceph-host, efs-host and cross-host are the machines of internal/test/hosttest.
+# The images host, used-host, ceph-host, efs-host, cross-host and vpn-host are the machines of internal/test/hosttest.
 # Each comes with NAME.vmlinuz and NAME.initrd.
 # The image installer comes with installer.iso.
 # Any number of callers may ask at once: one builds, the others wait.
 set -euo pipefail
 PATH=$PATH:/usr/sbin:/sbin # su without a dash keeps the user's PATH
-name=${1:?usage: cached-guest.sh tiny|tiny-ssh|tiny-arm64|installer|debian|debian-no-aslr|debian-official|host|used-host|ceph-host|efs-host|cross-host}
+name=${1:?usage: cached-guest.sh tiny|tiny-ssh|tiny-arm64|installer|debian|debian-no-aslr|debian-official|host|used-host|ceph-host|efs-host|cross-host|vpn-host}
 here=$(dirname "$(readlink -f "$0")")
 cache=${MICA_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/mica}
 packages=
@@ -21,8 +21,8 @@ case $name in
     debian) sources=("$here/build-debian-image.sh" "$here"/debian-guest/*) ;;
     debian-no-aslr) sources=("$here"/build-debian-{image,no-aslr}.sh "$here"/debian-guest/*) ;;
     debian-official) sources=("$here"/build-debian-{image,no-aslr,official}.sh) ;;
-    host | used-host | ceph-host | efs-host | cross-host) sources=("$here/build-host-image.sh") packages=$(grep -E '^(Depends|Recommends): ' "$here/../packaging/build-deb.sh") ;;
-    *) echo "cached-guest: unknown guest $name; expected tiny, tiny-ssh, tiny-arm64, installer, debian, debian-no-aslr, debian-official, host, used-host, ceph-host, efs-host or cross-host" >&2; exit 2 ;;
+    host | used-host | ceph-host | efs-host | cross-host | vpn-host) sources=("$here/build-host-image.sh") packages=$(grep -E '^(Depends|Recommends): ' "$here/../packaging/build-deb.sh") ;;
+    *) echo "cached-guest: unknown guest $name; expected tiny, tiny-ssh, tiny-arm64, installer, debian, debian-no-aslr, debian-official, host, used-host, ceph-host, efs-host, cross-host or vpn-host" >&2; exit 2 ;;
 esac
 mkdir -p "$cache"
 key=$({ cat "${sources[@]}"; printf %s "$packages"; . /etc/os-release; echo "${VERSION_CODENAME:-}"; } | sha256sum | cut -d' ' -f1)
@@ -45,7 +45,7 @@ if ! current; then
             debian-no-aslr) "$here/build-debian-no-aslr.sh" "$image" ;;
             debian-official) "$here/build-debian-official.sh" "$image" ;;
             host) "$here/build-host-image.sh" "$image" ;;
-            used-host | ceph-host | efs-host | cross-host) "$here/build-host-image.sh" "$image" "${name%-host}" ;;
+            used-host | ceph-host | efs-host | cross-host | vpn-host) "$here/build-host-image.sh" "$image" "${name%-host}" ;;
         esac >&2 8>&-
         echo "$key" > "$cache/$name.key.new"
         mv "$cache/$name.key.new" "$cache/$name.key"
