@@ -64,6 +64,7 @@ var benches = []bench{
 	{"IPv6 new connections between two guests / IPv4 (a second)", 0.9, "higher", false, ipv6Connections},
 	{"IPv6 membership change in a dual-stack VPC of 20,000 / in an IPv4 VPC (s)", 2, "lower", false, dualStackMembership},
 	{"VXLAN between hosts / plain veth (GiB/s)", 0, "higher", false, tunnelRate},
+	{"site-to-site VPN between two guests / plain WireGuard between their hosts (GiB/s)", 0.9, "higher", true, siteLinkRate},
 	{"volume of a snapshot of 100 GB until a guest reads it / of 1 GB (s)", 1.2, "lower", true, fromSnapshot},
 	{"storage: a guest's 4 KiB random I/O / raw QEMU's (runs a second)", 0.95, "higher", true, guestIO("random", true)},
 	{"storage: a guest's 1 MiB sequential I/O / raw QEMU's (runs a second)", 0.95, "higher", true, guestIO("sequential", true)},

@@ -271,7 +271,7 @@ ip link add %[2]s type veth peer name eth0 address %[3]s netns %[1]s
 ip -n %[1]s link set lo up
 ip -n %[1]s link set eth0 mtu 1450 up
 ip -n %[1]s addr add %[4]s/18 dev eth0
-ip -n %[1]s route add default via 10.0.0.1`, name, tap, i.MAC, i.PrivateIP)
+ip -n %[1]s route add default via %[5]s`, name, tap, i.MAC, i.PrivateIP, netip.PrefixFrom(i.PrivateIP, 18).Masked().Addr().Next())
 	if err := command(ctx, "sh", "-c", script); err != nil {
 		return name, done, err
 	}

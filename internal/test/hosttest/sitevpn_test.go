@@ -12,7 +12,7 @@ import (
 // TestSiteVPNUnderSystemd runs tunnels with the kernel's WireGuard and IPsec, which the machine that runs the other tests
 // may lack.
 //
-//testrun:takes 20m
+//testrun:takes 5m
 //testrun:covers hostagent/network/sitevpn netplane/kernel/vpn_device.go
 func TestSiteVPNUnderSystemd(t *testing.T) {
 	testkit.Long(t, testkit.GroupHost)
@@ -29,6 +29,9 @@ func TestSiteVPNUnderSystemd(t *testing.T) {
 
 // vpnTunnels makes the service start both engines, beside the strongSwan that Debian starts by itself.
 func (h *host) vpnTunnels(t *testing.T) {
+	// Debian's profile only logs violations, unless the owner enforces it.
+	h.run(t, "sed 's/flags=(complain,/flags=(/' /etc/apparmor.d/usr.sbin.charon-systemd | apparmor_parser --replace")
+
 	h.run(t, "mica vpn link a --tunnel wireguard --network 192.168.1.0/24; mica vpn link b --tunnel ipsec --network 192.168.2.0/24")
 	h.run(t, "until mica vpn links | grep -q 'waits for the customer gateway'; do sleep 3; done")
 
@@ -53,7 +56,7 @@ func (h *host) kernelVPN(t *testing.T) {
 	local(t, build)
 	h.run(t, "%s; systemctl stop mica; mkdir -p /srv/tests; cp /mnt/vpc.test /srv/tests", mountShared)
 
-	for _, name := range []string{"TestVPNToPlainWireGuard", "TestVPNToPlainStrongSwan", "TestVPNWithBGP"} {
+	for _, name := range []string{"TestVPNToPlainWireGuard", "TestVPNToPlainStrongSwan", "TestVPNTunnelOptions", "TestVPNWithBGP"} {
 		out, err := h.try("MICA_TEST_GROUP=sites /srv/tests/vpc.test -test.v -test.run '^" + name + "$'")
 		if err != nil || !strings.Contains(out, "--- PASS: "+name+" ") {
 			t.Errorf("%s: %v\n%s", name, err, out)
