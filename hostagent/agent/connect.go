@@ -256,7 +256,8 @@ func (a *Agent) sendHello(ctx context.Context, l *link) (first *agentpb.ToAgent,
 	}
 	hello.Features = append(hello.Features, routerBoxFeatures(c.Kernel == nil)...)
 	if c.Images != nil {
-		hello.Features = append(hello.Features, "backups", "bucket-backups", "held-disks", "pools", "resumable-replicas", "sites", "tpm-transfer")
+		hello.Features = append(hello.Features,
+			"backups", "bucket-backups", "firmware-copies", "held-disks", "pools", "resumable-replicas", "sites", "tpm-transfer")
 	}
 	if c.Images == nil || (c.FileServers != nil && c.FileServers.Installed()) {
 		hello.Features = append(hello.Features, "file-systems")

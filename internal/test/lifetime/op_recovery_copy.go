@@ -42,7 +42,6 @@ func (o *Owner) awaitCopy(in *api.StartCopyJobInput) (point string, ok bool) {
 func (o *Owner) copyPoint(args []string) func() {
 	s := o.snapshotNamed(args[0])
 	skipUnless(s.point != "" && o.snapshots[args[1]] == nil)
-	skipUnless(!s.of.uefi) // no host has model.FeatureFirmwareCopies
 	role := o.recoveryRequest("ec2", "").IamRoleArn
 
 	_, err := client.Do(o.ctx, o.api, &api.DescribeCopyJobInput{CopyJobId: new("none")})

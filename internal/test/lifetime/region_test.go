@@ -87,7 +87,7 @@ func launchInOtherRegion(o *Owner, s *snapshot) (err error) {
 // all hosts of the first region are gone.
 func TestRecoveryPointOutlivesItsRegion(t *testing.T) {
 	testkit.NeedRoot(t)
-	for _, launch := range []string{"launch a encrypted"} {
+	for _, launch := range []string{"launch a encrypted", "launch a uefi"} {
 		script, err := Parse(launch + "\nwrite a\ncopy-to-peers\nrecovery-point a s")
 		require.NoError(t, err)
 		out := simulate(t, 1, 2, func(o *Owner) error {
