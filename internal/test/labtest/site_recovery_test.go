@@ -2,9 +2,8 @@ package labtest
 
 import (
 	"cmp"
-	"context"
+	"fmt"
 	"net"
-	"net/netip"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -60,21 +59,18 @@ func followGuide(t *testing.T, home, office *cluster) (last, key string) {
 	return last, files["@home.key"]
 }
 
-func withDNS(s *lab.Spec) { s.Flags = append(s.Flags, "--listen-dns", ":5353") }
+func withDNS(s *lab.Spec) { s.Flags = append(s.Flags, "--listen-dns", ":"+dnsPort) }
 
-// resolve asks the first server for the address of a name.
-func (c *cluster) resolve(t *testing.T, name string) (address string) {
+// reserveName gives an instance of the other site an address and a name here, before it is recovered.
+func (c *cluster) reserveName(t *testing.T, instance string) {
 	t.Helper()
-	server := netip.AddrPortFrom(c.Spec.Nodes()[0].Address, 5353).String()
-	resolver := net.Resolver{PreferGo: true, Dial: func(ctx context.Context, network, _ string) (net.Conn, error) {
-		return new(net.Dialer).DialContext(ctx, network, server)
-	}}
-	found, err := resolver.LookupNetIP(t.Context(), "ip4", name)
-	if err != nil || len(found) != 1 {
-		t.Logf("%s is %v: %v", name, found, err)
-		return ""
-	}
-	return found[0].Unmap().String()
+	reserved := member(c.ask(t, "AllocateAddress", "TagSpecification.1.ResourceType", "elastic-ip",
+		"TagSpecification.1.Tag.1.Key", model.TagRecoveryFor, "TagSpecification.1.Tag.1.Value", instance), "publicIp")
+
+	zone := c.route53(t, "HostedZone.Id", "create-hosted-zone", "--name", sitesZone, "--caller-reference", "zone")
+	record := fmt.Sprintf(`{"Name": "%s.%s", "Type": "A", "TTL": 10, "ResourceRecords": [{"Value": %q}]}`, instance, sitesZone, reserved)
+	c.route53(t, "ChangeInfo.Id", "change-resource-record-sets", "--hosted-zone-id", zone,
+		"--change-batch", `{"Changes": [{"Action": "CREATE", "ResourceRecordSet": `+record+`}]}`)
 }
 
 // TestSecondSite loses a site behind NAT, runs its guests at the other site, and moves them to a rebuilt first site.
@@ -83,6 +79,7 @@ func (c *cluster) resolve(t *testing.T, name string) (address string) {
 //testrun:covers controlplane/site cmd/mica/cli/site imagestore/sitestore internal/sitecopy
 func TestSecondSite(t *testing.T) {
 	testkit.Long(t, testkit.GroupSites)
+	testkit.NeedProgram(t, "unbound-host")
 	home, office := site(t, 1), site(t, 2, withDNS)
 	require.NoError(t, home.LinkTo(office.Lab))
 	home.openShop(t, "db", "web")
@@ -103,16 +100,14 @@ func TestSecondSite(t *testing.T) {
 	says(t, office.run(t, "status", holder), "site store home: lost")
 	office.run(t, "host", "cordon", holder)
 
-	reserved := member(office.ask(t, "AllocateAddress", "TagSpecification.1.ResourceType", "elastic-ip",
-		"TagSpecification.1.Tag.1.Key", model.TagRecoveryFor, "TagSpecification.1.Tag.1.Value", "web"), "publicIp")
-	_ = reserved
+	office.reserveName(t, "web")
 
 	home.burn(t)
 	says(t, office.run(t, "site", "recover", "home", "--key", key, "--yes"), `db\s+running`, `web\s+running`, "its public address")
 	office.audit(t, books)
 	web := office.named(t, "web")
-	if web.Address != reserved {
-		t.Errorf("web has the address %s, want %s", web.Address, reserved)
+	if found := newResolver(t, office.addressOf(t, "s1"))("web"); found != web.Address {
+		t.Errorf("web has the address %s, but a client finds %s", web.Address, found)
 	}
 	if got := web.must(t, "wget -q -O - http://"+shopAddresses["db"]); got != office.named(t, "db").ID {
 		t.Errorf("the database answers as %q", got)
