@@ -25,7 +25,7 @@ type Path struct {
 	Hosts      map[string]string
 	// NAT are the interfaces of NAT gateways and of a Client VPN endpoint, by their owners' ids.
 	NAT map[string]string
-	// Gateways has the gateway whose router box handles a hop, by the ID of a gateway or a VPN connection.
+	// Gateways has the gateway whose router box handles a hop, by the ID of a gateway, its route table or a VPN connection.
 	Gateways map[string]string `json:",omitempty"`
 	// Encryption is the state of the tunnels between hosts, if the path crosses one.
 	Encryption string `json:",omitempty"`
@@ -93,6 +93,7 @@ func (a *API) walk(r *http.Request) (store.View, *Path, error) {
 	out.addTunnelsAndMirrors(v)
 	out.addBGPNotes(v)
 	out.addGateways(v, hops)
+	out.noteTransitObstacles()
 	return v, out, nil
 }
 

@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/compute/reach"
+	"github.com/micacloud/mica/controlplane/compute/routerbox"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
-	"github.com/micacloud/mica/internal/aws/ids"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -165,7 +165,7 @@ func requestArrives(m model.Reachability) bool {
 // reachesGateway reports whether the request is routed to a gateway with a router box. A probe cannot observe that box.
 func reachesGateway(m model.Reachability) bool {
 	return slices.ContainsFunc(m.Forward, func(h model.Hop) bool {
-		return h.Kind == model.HopRouteTable && ids.Valid(ids.VPNGateway, h.Route.Target)
+		return h.Kind == model.HopRouteTable && routerbox.IsGateway(h.Route.Target)
 	})
 }
 

@@ -72,7 +72,7 @@ func entryOf(r store.Reader, q reach.Query) (string, error) {
 func (p *Path) addGateways(r store.Reader, hops []model.Hop) {
 	p.Gateways = map[string]string{}
 	for _, h := range hops {
-		if _, seen := p.Gateways[h.ID]; seen || (h.Kind != model.HopVPNGateway && h.Kind != model.HopVPN) {
+		if _, seen := p.Gateways[h.ID]; seen {
 			continue
 		}
 
@@ -80,9 +80,27 @@ func (p *Path) addGateways(r store.Reader, hops []model.Hop) {
 		if c := store.VPNConnections.Get(r, h.ID); c != nil {
 			gateway = c.Gateway
 			p.noteConnection(r, c)
+		} else if t := store.TransitTables.Get(r, h.ID); t != nil {
+			gateway = t.Gateway
 		}
 		if host := hostOfGateway(r, gateway); host != "" {
 			p.Gateways[h.ID], p.Hosts[h.ID] = gateway, host
+		}
+	}
+}
+
+// transitNotes explains the obstacles at a transit gateway's attachment, by their codes. Each has a %s for its ID.
+var transitNotes = map[string]string{
+	reach.TransitNotInZone:     "%s has no subnet in the sender's zone. Add one with `aws ec2 modify-transit-gateway-vpc-attachment`.",
+	reach.TransitHasNoTable:    "%s has no route table. Choose one with `aws ec2 associate-transit-gateway-route-table`.",
+	reach.TransitLoop:          "The routes lead the packet back to %s, which it has already passed.",
+	reach.TransitRefusesSource: "%s does not send a packet into a VPC that has the packet's source address itself.",
+}
+
+func (p *Path) noteTransitObstacles() {
+	for _, o := range p.Result.Obstacles {
+		if note := transitNotes[o.Code]; note != "" {
+			p.Notes = append(p.Notes, fmt.Sprintf(note, o.Hop.ID))
 		}
 	}
 }

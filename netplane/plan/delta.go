@@ -165,7 +165,8 @@ func (v VPC) sameSharedSettings(o VPC) bool {
 		slices.Equal(v.CIDRs, o.CIDRs) && v.InternetGateway == o.InternetGateway && v.DNS == o.DNS && v.LogFlows == o.LogFlows &&
 		// A member of a peered VPC's security group is allowed only if the subnets' routes lead to it. With such a
 		// group, the subnets must therefore be unchanged too.
-		reflect.DeepEqual(v.Peerings, o.Peerings) && (!peered || reflect.DeepEqual(v.Subnets, o.Subnets)) &&
+		reflect.DeepEqual(v.Peerings, o.Peerings) && reflect.DeepEqual(v.TransitPeers, o.TransitPeers) &&
+		(!peered || reflect.DeepEqual(v.Subnets, o.Subnets)) &&
 		slices.EqualFunc(v.Groups, o.Groups, func(a, b Group) bool {
 			return a.ID == b.ID && a.VPC == b.VPC && slices.Equal(a.Ingress, b.Ingress) && slices.Equal(a.Egress, b.Egress)
 		})

@@ -306,9 +306,9 @@ func (j evaluator) allowingRule(i Interface, peer netip.Addr, ingress bool) stri
 // reachesRuleGroup reports whether a rule applies in the interface's subnet. A rule that names a group of a peered VPC
 // applies only if the subnet has a route to that VPC.
 func (j evaluator) reachesRuleGroup(r Rule, i Interface) bool {
-	p, other := j.vpc.peerOfGroup(r.Group)
+	ways, other := j.vpc.waysToGroup(r.Group)
 	s, _ := j.vpc.subnet(i.SubnetID)
-	return !other || slices.ContainsFunc(s.Routes, func(t SubnetRoute) bool { return t.Target == p.ID })
+	return !other || ways.usedBy(s)
 }
 
 // matches reports whether a rule covers peer, the address of the other end, and the flow's protocol, port or ICMP type.

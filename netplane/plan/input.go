@@ -79,6 +79,7 @@ type VPC struct {
 	PrefixLists     []PrefixList  // the lists that rules in Groups refer to
 	ACLs            []ACL         // the subnets' network ACLs; a missing ACL allows everything
 	Peerings        []Peering     // active connections to other VPCs
+	TransitPeers    []TransitPeer // the VPCs at its transit gateways whose groups its rules may name
 	Forwarders      []Forwarder   // load balancer nodes, on any host, whose targets see the clients' addresses
 	ServiceLinks    []ServiceLink // the PrivateLink connections from this VPC's endpoints on this host to services
 	InternetGateway bool          // an internet gateway is attached; it translates between private and public addresses

@@ -26,6 +26,13 @@ type Leg struct {
 	Table     string // the ID of a BoxTable; if the box has no such table, the leg's packets are dropped
 }
 
+// TransitPeer is another VPC that a VPC reaches through a router box.
+type TransitPeer struct {
+	VPC   string
+	CIDRs []netip.Prefix // its IPv4 blocks
+	Legs  []string       // the IDs of the box's interfaces in the first VPC
+}
+
 // VPNTunnel is an encrypted tunnel between a router box and a device at another site.
 type VPNTunnel struct {
 	ID        string       // the connection's ID, a dash, and 1 or 2

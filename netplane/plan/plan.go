@@ -334,26 +334,3 @@ func (v VPC) groupMembers() map[string][]netip.Addr {
 	}
 	return m
 }
-
-// groupBlocks returns, for each security group, the CIDR blocks of the VPC that owns the group.
-func (v VPC) groupBlocks() map[string][]netip.Prefix {
-	in := map[string][]netip.Prefix{}
-	for _, g := range v.Groups {
-		if g.VPC == "" || g.VPC == v.ID {
-			in[g.ID] = v.CIDRs
-		} else if p := slices.IndexFunc(v.Peerings, func(p Peering) bool { return p.VPC == g.VPC }); p >= 0 {
-			in[g.ID] = v.Peerings[p].CIDRs
-		}
-	}
-	return in
-}
-
-// routedToOtherPeer reports whether member, an address in a peered VPC's security group, may also belong to someone
-// else. Two peered VPCs can use the same addresses. So if a subnet has a route to the group's VPC but routes member
-// elsewhere, a packet from that address need not come from the group.
-func (v VPC) routedToOtherPeer(group string, member netip.Addr) bool {
-	p, other := v.peerOfGroup(group)
-	return other && slices.ContainsFunc(v.Subnets, func(s Subnet) bool {
-		return slices.ContainsFunc(s.Routes, func(r SubnetRoute) bool { return r.Target == p.ID }) && v.lookupRoute(s, member).ID != p.ID
-	})
-}

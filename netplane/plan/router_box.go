@@ -172,7 +172,7 @@ func (b *boxBuilder) addLeg(leg Leg) {
 	b.out.Addresses = append(b.out.Addresses, Address{link.Name, hostPrefix(legAddress)})
 	b.out.Neighbours = append(b.out.Neighbours, Neighbour{link.Name, vpcNextHop, RouterMAC(leg.VPC)})
 
-	b.firewall.addLeg(link.Name, leg)
+	b.firewall.addLeg(link.Name, leg, b.host.VPCs[at].CIDRs)
 	b.addPort(leg.ID, boxPort{link: link.Name, via: vpcNextHop, up: true}, leg.Table)
 }
 

@@ -20,8 +20,13 @@ type boxFirewall struct {
 	marks, clamps     []string
 }
 
-// addLeg lets a leg send from any address, because its VPC has checked the packet.
-func (f *boxFirewall) addLeg(link string, leg Leg) {
+// addLeg lets a leg send from any address, because its VPC has checked the packet. blocks are that VPC's.
+func (f *boxFirewall) addLeg(link string, leg Leg, blocks []netip.Prefix) {
+	// Another VPC may have the same addresses, and could then pose as a member of this VPC's security groups.
+	for _, block := range blocks {
+		f.blocked = append(f.blocked, fmt.Sprintf("%s-o %s -j DROP", matchSource(block), link))
+	}
+
 	// The box does not own the leg's address, so it would send such a packet straight back.
 	if !linkLocal.Contains(leg.PrivateIP) {
 		f.blocked = append(f.blocked, fmt.Sprintf("-d %s -i %s -j DROP", hostPrefix(leg.PrivateIP), link))

@@ -36,14 +36,14 @@ func (n *namespaceBuilder) groupRules(group string, rules []Rule, ingress bool) 
 // anySubnetMatches is the result of subnetMatches for a rule that applies in all subnets: one empty match.
 var anySubnetMatches = []string{""}
 
-// subnetMatches returns the iptables matches that restrict a rule to certain subnets. A rule that names a group of a
-// peered VPC applies only in subnets with a route to that VPC, because another peered VPC may use the same addresses.
+// subnetMatches returns the iptables matches that restrict a rule to certain subnets. A rule that names a group of
+// another VPC applies only in subnets with a route to that VPC, because another peered VPC may use the same addresses.
 func (n *namespaceBuilder) subnetMatches(r Rule, ingress bool) []string {
 	if !n.peerGroups[r.Group] {
 		return anySubnetMatches
 	}
 
-	p, _ := n.vpc.peerOfGroup(r.Group)
+	ways, _ := n.vpc.waysToGroup(r.Group)
 	flag := "-i"
 	if ingress {
 		flag = "-o"
@@ -51,31 +51,11 @@ func (n *namespaceBuilder) subnetMatches(r Rule, ingress bool) []string {
 
 	var out []string
 	for _, s := range n.vpc.Subnets {
-		if slices.ContainsFunc(s.Routes, func(t SubnetRoute) bool { return t.Target == p.ID }) {
+		if ways.usedBy(s) {
 			out = append(out, fmt.Sprintf("%s %s ", flag, BridgeName(s.ID)))
 		}
 	}
 	return out
-}
-
-// peerOfGroup returns the peering to the VPC that owns a security group. It returns false for a group of this VPC or an
-// unknown group. If the group is another VPC's but there is no peering, it returns true and a placeholder whose ID no
-// route uses.
-func (v VPC) peerOfGroup(id string) (Peering, bool) {
-	if id == "" { // most rules name no group
-		return Peering{}, false
-	}
-
-	g := slices.IndexFunc(v.Groups, func(g Group) bool { return g.ID == id })
-	if g < 0 || v.Groups[g].VPC == "" || v.Groups[g].VPC == v.ID {
-		return Peering{}, false
-	}
-
-	p := slices.IndexFunc(v.Peerings, func(p Peering) bool { return p.VPC == v.Groups[g].VPC })
-	if p < 0 {
-		return Peering{ID: "none"}, true
-	}
-	return v.Peerings[p], true
 }
 
 // check returns an error if iptables cannot enforce the rule exactly.

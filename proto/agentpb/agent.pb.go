@@ -7709,6 +7709,7 @@ type VPC struct {
 	Peerings        []*Peering             `protobuf:"bytes,21,rep,name=peerings,proto3" json:"peerings,omitempty"`                                  // only active peering connections
 	Forwarders      []*Forwarder           `protobuf:"bytes,1080,rep,name=forwarders,proto3" json:"forwarders,omitempty"`                            // on all hosts, sorted by id
 	GatewaySubnet   *GatewaySubnet         `protobuf:"bytes,2700,opt,name=gateway_subnet,json=gatewaySubnet,proto3" json:"gateway_subnet,omitempty"` // missing unless a virtual private gateway of the VPC has a router box
+	TransitPeers    []*TransitPeer         `protobuf:"bytes,2701,rep,name=transit_peers,json=transitPeers,proto3" json:"transit_peers,omitempty"`
 	Dhcp            *DHCPOptions           `protobuf:"bytes,30,opt,name=dhcp,proto3" json:"dhcp,omitempty"`
 	PublicDomain    string                 `protobuf:"bytes,31,opt,name=public_domain,json=publicDomain,proto3" json:"public_domain,omitempty"` // of public names, such as eu-central-1.compute.amazonaws.com
 	// zones are the hosted zones that the VPC's resolver serves. Only hosts with the feature "hosted-zones" get their
@@ -7843,6 +7844,13 @@ func (x *VPC) GetForwarders() []*Forwarder {
 func (x *VPC) GetGatewaySubnet() *GatewaySubnet {
 	if x != nil {
 		return x.GatewaySubnet
+	}
+	return nil
+}
+
+func (x *VPC) GetTransitPeers() []*TransitPeer {
+	if x != nil {
+		return x.TransitPeers
 	}
 	return nil
 }
@@ -16977,7 +16985,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x05heirs\x18\xa5\x02 \x03(\tR\x05heirs\x12\x1f\n" +
 	"\n" +
 	"repository\x18\xc4\x13 \x01(\tR\n" +
-	"repository\"\xa7\x06\n" +
+	"repository\"\xe9\x06\n" +
 	"\x03VPC\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x19\n" +
 	"\aaccount\x18\xfc\x11 \x01(\tR\aaccount\x12\x14\n" +
@@ -16994,7 +17002,8 @@ const file_agent_proto_rawDesc = "" +
 	"\n" +
 	"forwarders\x18\xb8\b \x03(\v2\x18.mica.agent.v1.ForwarderR\n" +
 	"forwarders\x12D\n" +
-	"\x0egateway_subnet\x18\x8c\x15 \x01(\v2\x1c.mica.agent.v1.GatewaySubnetR\rgatewaySubnet\x12.\n" +
+	"\x0egateway_subnet\x18\x8c\x15 \x01(\v2\x1c.mica.agent.v1.GatewaySubnetR\rgatewaySubnet\x12@\n" +
+	"\rtransit_peers\x18\x8d\x15 \x03(\v2\x1a.mica.agent.v1.TransitPeerR\ftransitPeers\x12.\n" +
 	"\x04dhcp\x18\x1e \x01(\v2\x1a.mica.agent.v1.DHCPOptionsR\x04dhcp\x12#\n" +
 	"\rpublic_domain\x18\x1f \x01(\tR\fpublicDomain\x120\n" +
 	"\x05zones\x18\x90\b \x03(\v2\x19.mica.agent.v1.HostedZoneR\x05zones\x12\x17\n" +
@@ -17925,10 +17934,11 @@ var file_agent_proto_goTypes = []any{
 	(*CPUCredits)(nil),           // 202: mica.agent.v1.CPUCredits
 	(*VPNTunnelStatus)(nil),      // 203: mica.agent.v1.VPNTunnelStatus
 	(*Identity)(nil),             // 204: mica.agent.v1.Identity
-	(*HostedZone)(nil),           // 205: mica.agent.v1.HostedZone
-	(*StatusCheck)(nil),          // 206: mica.agent.v1.StatusCheck
-	(*UseRepository)(nil),        // 207: mica.agent.v1.UseRepository
-	(*RepositoryCall)(nil),       // 208: mica.agent.v1.RepositoryCall
+	(*TransitPeer)(nil),          // 205: mica.agent.v1.TransitPeer
+	(*HostedZone)(nil),           // 206: mica.agent.v1.HostedZone
+	(*StatusCheck)(nil),          // 207: mica.agent.v1.StatusCheck
+	(*UseRepository)(nil),        // 208: mica.agent.v1.UseRepository
+	(*RepositoryCall)(nil),       // 209: mica.agent.v1.RepositoryCall
 }
 var file_agent_proto_depIdxs = []int32{
 	10,  // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
@@ -18039,144 +18049,145 @@ var file_agent_proto_depIdxs = []int32{
 	87,  // 105: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
 	52,  // 106: mica.agent.v1.VPC.forwarders:type_name -> mica.agent.v1.Forwarder
 	98,  // 107: mica.agent.v1.VPC.gateway_subnet:type_name -> mica.agent.v1.GatewaySubnet
-	95,  // 108: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
-	205, // 109: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
-	96,  // 110: mica.agent.v1.VPC.ipv6_only_subnets:type_name -> mica.agent.v1.Subnet
-	86,  // 111: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
-	86,  // 112: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
-	188, // 113: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
-	191, // 114: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
-	93,  // 115: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
-	97,  // 116: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
-	97,  // 117: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
-	96,  // 118: mica.agent.v1.GatewaySubnet.subnet:type_name -> mica.agent.v1.Subnet
-	100, // 119: mica.agent.v1.GatewaySubnet.leg:type_name -> mica.agent.v1.Remote
-	103, // 120: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
-	103, // 121: mica.agent.v1.Group.ipv6_rules:type_name -> mica.agent.v1.Rule
-	89,  // 122: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
-	114, // 123: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
-	118, // 124: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
-	113, // 125: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
-	53,  // 126: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
-	119, // 127: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
-	37,  // 128: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
-	61,  // 129: mica.agent.v1.Report.file_servers:type_name -> mica.agent.v1.FileServerStatus
-	105, // 130: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
-	107, // 131: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
-	106, // 132: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
-	30,  // 133: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
-	58,  // 134: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
-	58,  // 135: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
-	35,  // 136: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
-	94,  // 137: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
-	43,  // 138: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
-	109, // 139: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
-	111, // 140: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
-	64,  // 141: mica.agent.v1.HostStatus.pools:type_name -> mica.agent.v1.Pool
-	65,  // 142: mica.agent.v1.HostStatus.drives:type_name -> mica.agent.v1.Drive
-	108, // 143: mica.agent.v1.HostStatus.pool_repositories:type_name -> mica.agent.v1.PoolRepository
-	110, // 144: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
-	4,   // 145: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
-	116, // 146: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
-	115, // 147: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
-	206, // 148: mica.agent.v1.BootStatus.status_check:type_name -> mica.agent.v1.StatusCheck
-	5,   // 149: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
-	6,   // 150: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
-	63,  // 151: mica.agent.v1.VolumeStatus.pool_move:type_name -> mica.agent.v1.PoolMoveStatus
-	7,   // 152: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
-	80,  // 153: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
-	144, // 154: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
-	145, // 155: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
-	148, // 156: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
-	149, // 157: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
-	152, // 158: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
-	153, // 159: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
-	143, // 160: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
-	139, // 161: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
-	141, // 162: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
-	142, // 163: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
-	136, // 164: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
-	137, // 165: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
-	138, // 166: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
-	146, // 167: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
-	134, // 168: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
-	147, // 169: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
-	47,  // 170: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
-	128, // 171: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
-	129, // 172: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
-	132, // 173: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
-	126, // 174: mica.agent.v1.Command.guest_exec:type_name -> mica.agent.v1.GuestExec
-	127, // 175: mica.agent.v1.Command.open_guest_stream:type_name -> mica.agent.v1.OpenGuestStream
-	207, // 176: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
-	208, // 177: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
-	135, // 178: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
-	72,  // 179: mica.agent.v1.Command.copy_snapshots:type_name -> mica.agent.v1.CopySnapshots
-	75,  // 180: mica.agent.v1.Command.remove_snapshots:type_name -> mica.agent.v1.RemoveSnapshots
-	73,  // 181: mica.agent.v1.Command.hold_snapshots:type_name -> mica.agent.v1.HoldSnapshots
-	125, // 182: mica.agent.v1.Command.read_tpm:type_name -> mica.agent.v1.ReadTPM
-	66,  // 183: mica.agent.v1.Command.change_pool:type_name -> mica.agent.v1.ChangePool
-	121, // 184: mica.agent.v1.Command.read_files:type_name -> mica.agent.v1.ReadFiles
-	165, // 185: mica.agent.v1.Command.ceph:type_name -> mica.agent.v1.CephRequest
-	130, // 186: mica.agent.v1.Command.survey:type_name -> mica.agent.v1.Survey
-	192, // 187: mica.agent.v1.ReadFiles.snapshots:type_name -> mica.agent.v1.ReadFiles.Snapshot
-	8,   // 188: mica.agent.v1.ReadFiles.want:type_name -> mica.agent.v1.ReadFiles.Want
-	123, // 189: mica.agent.v1.GuestListing.file:type_name -> mica.agent.v1.GuestFile
-	123, // 190: mica.agent.v1.GuestListing.entries:type_name -> mica.agent.v1.GuestFile
-	124, // 191: mica.agent.v1.GuestListing.filesystems:type_name -> mica.agent.v1.GuestFilesystem
-	126, // 192: mica.agent.v1.OpenGuestStream.exec:type_name -> mica.agent.v1.GuestExec
-	193, // 193: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
-	194, // 194: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
-	151, // 195: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
-	155, // 196: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
-	151, // 197: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
-	158, // 198: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
-	195, // 199: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
-	196, // 200: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
-	197, // 201: mica.agent.v1.MeterReport.readings:type_name -> mica.agent.v1.MeterReport.Reading
-	173, // 202: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
-	180, // 203: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
-	175, // 204: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
-	176, // 205: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
-	174, // 206: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	174, // 207: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	181, // 208: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	178, // 209: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
-	179, // 210: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
-	183, // 211: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
-	189, // 212: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
-	190, // 213: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
-	190, // 214: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
-	93,  // 215: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
-	198, // 216: mica.agent.v1.MeterReport.Reading.bytes:type_name -> mica.agent.v1.MeterReport.Reading.BytesEntry
-	15,  // 217: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
-	157, // 218: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
-	161, // 219: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
-	157, // 220: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
-	159, // 221: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
-	68,  // 222: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
-	163, // 223: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
-	9,   // 224: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
-	166, // 225: mica.agent.v1.Control.Meter:input_type -> mica.agent.v1.MeterReport
-	12,  // 226: mica.agent.v1.Control.PutLog:input_type -> mica.agent.v1.LogBatch
-	13,  // 227: mica.agent.v1.Control.ReadObject:input_type -> mica.agent.v1.ObjectData
-	13,  // 228: mica.agent.v1.Control.WriteObject:input_type -> mica.agent.v1.ObjectData
-	16,  // 229: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
-	157, // 230: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
-	162, // 231: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
-	157, // 232: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
-	160, // 233: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
-	69,  // 234: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
-	164, // 235: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
-	11,  // 236: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
-	11,  // 237: mica.agent.v1.Control.Meter:output_type -> mica.agent.v1.MeasureReply
-	14,  // 238: mica.agent.v1.Control.PutLog:output_type -> mica.agent.v1.Stored
-	13,  // 239: mica.agent.v1.Control.ReadObject:output_type -> mica.agent.v1.ObjectData
-	14,  // 240: mica.agent.v1.Control.WriteObject:output_type -> mica.agent.v1.Stored
-	229, // [229:241] is the sub-list for method output_type
-	217, // [217:229] is the sub-list for method input_type
-	217, // [217:217] is the sub-list for extension type_name
-	217, // [217:217] is the sub-list for extension extendee
-	0,   // [0:217] is the sub-list for field type_name
+	205, // 108: mica.agent.v1.VPC.transit_peers:type_name -> mica.agent.v1.TransitPeer
+	95,  // 109: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
+	206, // 110: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
+	96,  // 111: mica.agent.v1.VPC.ipv6_only_subnets:type_name -> mica.agent.v1.Subnet
+	86,  // 112: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
+	86,  // 113: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
+	188, // 114: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
+	191, // 115: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
+	93,  // 116: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
+	97,  // 117: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
+	97,  // 118: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
+	96,  // 119: mica.agent.v1.GatewaySubnet.subnet:type_name -> mica.agent.v1.Subnet
+	100, // 120: mica.agent.v1.GatewaySubnet.leg:type_name -> mica.agent.v1.Remote
+	103, // 121: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
+	103, // 122: mica.agent.v1.Group.ipv6_rules:type_name -> mica.agent.v1.Rule
+	89,  // 123: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
+	114, // 124: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
+	118, // 125: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
+	113, // 126: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
+	53,  // 127: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
+	119, // 128: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
+	37,  // 129: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
+	61,  // 130: mica.agent.v1.Report.file_servers:type_name -> mica.agent.v1.FileServerStatus
+	105, // 131: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
+	107, // 132: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
+	106, // 133: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
+	30,  // 134: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
+	58,  // 135: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
+	58,  // 136: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
+	35,  // 137: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
+	94,  // 138: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
+	43,  // 139: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
+	109, // 140: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
+	111, // 141: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
+	64,  // 142: mica.agent.v1.HostStatus.pools:type_name -> mica.agent.v1.Pool
+	65,  // 143: mica.agent.v1.HostStatus.drives:type_name -> mica.agent.v1.Drive
+	108, // 144: mica.agent.v1.HostStatus.pool_repositories:type_name -> mica.agent.v1.PoolRepository
+	110, // 145: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
+	4,   // 146: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
+	116, // 147: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
+	115, // 148: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
+	207, // 149: mica.agent.v1.BootStatus.status_check:type_name -> mica.agent.v1.StatusCheck
+	5,   // 150: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
+	6,   // 151: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
+	63,  // 152: mica.agent.v1.VolumeStatus.pool_move:type_name -> mica.agent.v1.PoolMoveStatus
+	7,   // 153: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
+	80,  // 154: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
+	144, // 155: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
+	145, // 156: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
+	148, // 157: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
+	149, // 158: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
+	152, // 159: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
+	153, // 160: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
+	143, // 161: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
+	139, // 162: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
+	141, // 163: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
+	142, // 164: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
+	136, // 165: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
+	137, // 166: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
+	138, // 167: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
+	146, // 168: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
+	134, // 169: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
+	147, // 170: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
+	47,  // 171: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
+	128, // 172: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
+	129, // 173: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
+	132, // 174: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
+	126, // 175: mica.agent.v1.Command.guest_exec:type_name -> mica.agent.v1.GuestExec
+	127, // 176: mica.agent.v1.Command.open_guest_stream:type_name -> mica.agent.v1.OpenGuestStream
+	208, // 177: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
+	209, // 178: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
+	135, // 179: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
+	72,  // 180: mica.agent.v1.Command.copy_snapshots:type_name -> mica.agent.v1.CopySnapshots
+	75,  // 181: mica.agent.v1.Command.remove_snapshots:type_name -> mica.agent.v1.RemoveSnapshots
+	73,  // 182: mica.agent.v1.Command.hold_snapshots:type_name -> mica.agent.v1.HoldSnapshots
+	125, // 183: mica.agent.v1.Command.read_tpm:type_name -> mica.agent.v1.ReadTPM
+	66,  // 184: mica.agent.v1.Command.change_pool:type_name -> mica.agent.v1.ChangePool
+	121, // 185: mica.agent.v1.Command.read_files:type_name -> mica.agent.v1.ReadFiles
+	165, // 186: mica.agent.v1.Command.ceph:type_name -> mica.agent.v1.CephRequest
+	130, // 187: mica.agent.v1.Command.survey:type_name -> mica.agent.v1.Survey
+	192, // 188: mica.agent.v1.ReadFiles.snapshots:type_name -> mica.agent.v1.ReadFiles.Snapshot
+	8,   // 189: mica.agent.v1.ReadFiles.want:type_name -> mica.agent.v1.ReadFiles.Want
+	123, // 190: mica.agent.v1.GuestListing.file:type_name -> mica.agent.v1.GuestFile
+	123, // 191: mica.agent.v1.GuestListing.entries:type_name -> mica.agent.v1.GuestFile
+	124, // 192: mica.agent.v1.GuestListing.filesystems:type_name -> mica.agent.v1.GuestFilesystem
+	126, // 193: mica.agent.v1.OpenGuestStream.exec:type_name -> mica.agent.v1.GuestExec
+	193, // 194: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
+	194, // 195: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
+	151, // 196: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
+	155, // 197: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
+	151, // 198: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
+	158, // 199: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
+	195, // 200: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
+	196, // 201: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
+	197, // 202: mica.agent.v1.MeterReport.readings:type_name -> mica.agent.v1.MeterReport.Reading
+	173, // 203: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
+	180, // 204: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
+	175, // 205: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
+	176, // 206: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
+	174, // 207: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	174, // 208: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	181, // 209: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	178, // 210: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
+	179, // 211: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
+	183, // 212: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
+	189, // 213: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
+	190, // 214: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
+	190, // 215: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
+	93,  // 216: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
+	198, // 217: mica.agent.v1.MeterReport.Reading.bytes:type_name -> mica.agent.v1.MeterReport.Reading.BytesEntry
+	15,  // 218: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
+	157, // 219: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
+	161, // 220: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
+	157, // 221: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
+	159, // 222: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
+	68,  // 223: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
+	163, // 224: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
+	9,   // 225: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
+	166, // 226: mica.agent.v1.Control.Meter:input_type -> mica.agent.v1.MeterReport
+	12,  // 227: mica.agent.v1.Control.PutLog:input_type -> mica.agent.v1.LogBatch
+	13,  // 228: mica.agent.v1.Control.ReadObject:input_type -> mica.agent.v1.ObjectData
+	13,  // 229: mica.agent.v1.Control.WriteObject:input_type -> mica.agent.v1.ObjectData
+	16,  // 230: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
+	157, // 231: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
+	162, // 232: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
+	157, // 233: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
+	160, // 234: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
+	69,  // 235: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
+	164, // 236: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
+	11,  // 237: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
+	11,  // 238: mica.agent.v1.Control.Meter:output_type -> mica.agent.v1.MeasureReply
+	14,  // 239: mica.agent.v1.Control.PutLog:output_type -> mica.agent.v1.Stored
+	13,  // 240: mica.agent.v1.Control.ReadObject:output_type -> mica.agent.v1.ObjectData
+	14,  // 241: mica.agent.v1.Control.WriteObject:output_type -> mica.agent.v1.Stored
+	230, // [230:242] is the sub-list for method output_type
+	218, // [218:230] is the sub-list for method input_type
+	218, // [218:218] is the sub-list for extension type_name
+	218, // [218:218] is the sub-list for extension extendee
+	0,   // [0:218] is the sub-list for field type_name
 }
 
 func init() { file_agent_proto_init() }

@@ -227,6 +227,9 @@ func DeleteLink(ctx context.Context, api *client.Client, c *gen.VpnConnection, p
 				step(r, &gen.DeleteCustomerGatewayRequest{CustomerGatewayId: peer.CustomerGatewayId})
 			}
 		}
+		if c.VpnGatewayId == nil { // the connection was at a transit gateway
+			return struct{}{}
+		}
 		for _, g := range step(r, &gen.DescribeVpnGatewaysRequest{Filters: ownedByLinks("vpn-gateway-id", c.VpnGatewayId)}).VpnGateways {
 			if isUnused(r, "vpn-gateway-id", g.VpnGatewayId) {
 				deleteVPNGateway(r, g)

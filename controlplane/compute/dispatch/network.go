@@ -141,7 +141,7 @@ func (a *assigner) routes(s *model.Subnet, gateways map[string]bool, ipv6 bool) 
 			continue
 		}
 
-		target := a.routeTarget(s.VPC, r.Target, gateways)
+		target := a.routeTarget(s, r.Target, gateways)
 		if ipv6 {
 			target = a.ipv6RouteTarget(s, r.Target, gateways)
 		}
@@ -170,9 +170,9 @@ func (a *assigner) routes(s *model.Subnet, gateways map[string]bool, ipv6 bool) 
 const internetTarget = "igw"
 
 // routeTarget returns a route's target as hosts identify it: "igw" for the VPC's internet gateway, the interface of a
-// NAT gateway or a virtual private gateway, or the ID of an interface or a peering. Any other target, such as a deleted
-// gateway, becomes "blackhole", which drops the packets.
-func (a *assigner) routeTarget(vpc, id string, gateways map[string]bool) string {
+// NAT gateway, a virtual private gateway or a transit gateway, or the ID of an interface or a peering. Any other target,
+// such as a deleted gateway, becomes "blackhole", which drops the packets.
+func (a *assigner) routeTarget(from *model.Subnet, id string, gateways map[string]bool) string {
 	switch {
 	case gateways[id]:
 		return internetTarget
@@ -181,7 +181,9 @@ func (a *assigner) routeTarget(vpc, id string, gateways map[string]bool) string 
 			return g.Interface
 		}
 	case strings.HasPrefix(id, "vgw-"):
-		return a.vpnGatewayTarget(vpc, id)
+		return a.vpnGatewayTarget(from.VPC, id)
+	case strings.HasPrefix(id, "tgw-"):
+		return cmp.Or(routerbox.TransitLeg(a.r, id, from), "blackhole")
 	case strings.HasPrefix(id, "eni-"), strings.HasPrefix(id, "pcx-"):
 		return id
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/compute/balancing"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/compute/routerbox"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -85,7 +86,7 @@ func (s *Server) reportWrites(ses *session, r *agentpb.Report) (out []func(*stor
 		})
 	}
 	for _, n := range r.Nodes {
-		if ids.Valid(ids.VPNGateway, n.Id) {
+		if routerbox.IsGateway(n.Id) {
 			out = append(out, func(tx *store.Tx) error { return ReportRouterBox(tx, host, n) })
 			continue
 		}

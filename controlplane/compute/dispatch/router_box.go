@@ -140,6 +140,23 @@ func (a *assigner) vpnGatewayTarget(vpc, id string) string {
 	return routerbox.HiddenLeg(g).ID
 }
 
+// transitPeers returns the VPCs whose security groups the rules of a VPC may name, because of a transit gateway.
+func (a *assigner) transitPeers(vpc string) (peers []*agentpb.TransitPeer) {
+	for _, sharing := range routerbox.GroupSharings(a.r, vpc) {
+		var legs []string
+		for _, s := range sharing.Attachment.Subnets {
+			legs = append(legs, s.Interface)
+		}
+
+		for _, id := range sharing.VPCs {
+			if other := store.VPCs.Get(a.r, id); other != nil {
+				peers = append(peers, &agentpb.TransitPeer{VpcId: id, Cidrs: toStrings(other.CIDRs()), Legs: legs})
+			}
+		}
+	}
+	return peers
+}
+
 // ReportRouterBox records a host's report on the tunnels of a router box.
 func ReportRouterBox(tx *store.Tx, host string, report *agentpb.NodeStatus) error {
 	tunnels := map[string]model.VPNTunnelStatus{}

@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/compute/routerbox"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/proto/agentpb"
@@ -28,6 +29,7 @@ func (a *assigner) vpcItem(id string) *agentpb.Item {
 	out.Acls, out.Ipv6Cidrs = acls, toStrings(v.IPv6CIDRs())
 	out.Forwarders = a.forwarders(id)
 	out.GatewaySubnet = a.gatewaySubnet(id)
+	out.TransitPeers = a.transitPeers(id)
 
 	gateways := map[string]bool{}
 	for g := range store.InternetGatewaysByVPC.All(a.r, id) {
@@ -77,7 +79,8 @@ func (a *assigner) describeInterface(vpc, id string) (out interfaceDetails, exis
 	if host := a.hostOfInterface(n); host != nil && host.Underlay.IsValid() {
 		r := &agentpb.Remote{Id: n.ID, VpcId: n.VPC, SubnetId: n.Subnet, Mac: n.MAC, PrivateIp: n.PrivateIP.String(), Host: host.Underlay.String(), Port: int32(host.TunnelPort)}
 		r.Ipv6Addresses, r.Ipv6Prefixes = out.ipv6, out.ipv6Prefixes
-		r.Router, r.Nat = n.Instance != "" && !n.SourceDestCheck, a.isNATGateway(n)
+		r.Router = (n.Instance != "" && !n.SourceDestCheck) || n.Kind == model.KindTransit
+		r.Nat = a.isNATGateway(n)
 		for _, s := range n.Secondary {
 			r.Secondary = append(r.Secondary, s.IP.String())
 		}
@@ -97,6 +100,9 @@ func (a *assigner) isNATGateway(n *model.Interface) bool {
 // hostOfInterface returns the host that runs the instance or the network service (such as a NAT gateway) to which an
 // interface belongs. It returns nil if no host does.
 func (a *assigner) hostOfInterface(n *model.Interface) *model.Host {
+	if n.Kind == model.KindTransit {
+		return store.Hosts.Get(a.r, routerbox.HostOfLeg(a.r, n.ID))
+	}
 	if n.Instance == "" {
 		if g := lifecycle.NodeOf(a.r, n.ID); g != nil {
 			return store.Hosts.Get(a.r, g.Host)

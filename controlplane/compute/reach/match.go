@@ -73,6 +73,8 @@ func ruleMatches(r store.Reader, rule *model.SecurityRule, h model.Header, remot
 func (w *walker) groups(i *model.Interface, h model.Header, egress bool, remote *model.Interface) bool {
 	if egress {
 		remote = w.holder(i.VPC, h.Destination)
+	} else if remote != nil && !w.knowsGroupsOf(i, remote, h.Source) {
+		remote = nil
 	}
 	any := false
 	for _, g := range i.Groups {

@@ -3,8 +3,8 @@ package reach
 import (
 	"cmp"
 	"slices"
-	"strings"
 
+	"github.com/micacloud/mica/controlplane/compute/routerbox"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
@@ -19,7 +19,7 @@ type leg struct {
 	to      *model.Interface // nil if the leg ends at a gateway
 	peering string           // the connection that it crosses, if any
 	routers []string         // the interfaces that passed the request on, and therefore track the connection
-	// crossing is the router box that it passes through, if any.
+	// crossing is the last router box that it passes through, if any.
 	crossing *crossing
 }
 
@@ -44,58 +44,68 @@ func (w *walker) subnetOf(i *model.Interface) *model.Subnet { return store.Subne
 // reply follows the reply along one leg.
 func (w *walker) reply(l *leg) bool {
 	h := l.header.Back()
-	if l.to == nil && l.crossing != nil {
-		return w.replyFromSite(l)
-	}
-	if l.to == nil { // a gateway delivers straight to the owner of the address
+	sender, ok := l.to, true
+	switch {
+	case l.to == nil && l.crossing != nil:
+		sender, ok = w.replyThroughBox(l, l.crossing.box, l.crossing.to)
+	case l.to == nil: // a gateway delivers straight to the owner of the address
 		return w.acl(w.subnetOf(l.from), h, false)
 	}
 
-	var crossed []string
-	for sender := l.to; ; {
-		subnet := w.subnetOf(sender)
-		if l.from != nil && l.from.Subnet == subnet.ID {
-			return true
-		}
-		if w.leavesSubnet(subnet, h.Destination) && !w.acl(subnet, h, true) {
-			return false
-		}
-
-		here := routeHop(w.r, subnet, h)
-		if l.site != "" && strings.HasPrefix(here.Route.Target, "vgw-") {
-			return w.replyToSite(l, here)
-		}
-		if l.gateway != "" || l.peering != "" || (l.from != nil && w.leadsStraightTo(l.from, here.Route)) {
-			return w.replyDirectly(l, here)
-		}
-
-		router := w.routerAt(here.Route)
-		if router == nil || router.ID == l.to.ID || slices.Contains(crossed, router.ID) {
-			return w.stop("NO_ROUTE_TO_DESTINATION", here)
-		}
-		if w.isDown(router) {
-			return w.stop("BAD_STATE_ROUTE", here)
-		}
-		w.hop(here)
-		if router.Subnet != subnet.ID && !w.acl(w.subnetOf(router), h, false) {
-			return false
-		}
-		if l.from != nil && router.ID == l.from.ID {
-			return true
-		}
-
-		if !w.replyThrough(router, l) {
-			return false
-		}
-		sender, crossed = router, append(crossed, router.ID)
+	var senders []string
+	for ok && sender != nil {
+		senders = append(senders, sender.ID)
+		sender, ok = w.replyFrom(l, sender, senders)
 	}
+	return ok
+}
+
+// replyFrom follows a reply from one interface to the next one that sends it on. It returns nil if the reply is back at the
+// beginning of l. senders has the IDs of the interfaces that have sent it so far.
+func (w *walker) replyFrom(l *leg, sender *model.Interface, senders []string) (next *model.Interface, ok bool) {
+	h, subnet := l.header.Back(), w.subnetOf(sender)
+	if l.from != nil && l.from.Subnet == subnet.ID {
+		return nil, true
+	}
+	if w.leavesSubnet(subnet, h.Destination) && !w.acl(subnet, h, true) {
+		return nil, false
+	}
+
+	here := routeHop(w.r, subnet, h)
+	switch {
+	case l.gateway != "" || l.peering != "" || (l.from != nil && w.leadsStraightTo(l.from, here)):
+		return nil, w.replyDirectly(l, here)
+	case routerbox.IsGateway(here.Route.Target):
+		w.hop(here)
+		box, port, ok := w.toLeg(here)
+		if !ok {
+			return nil, false
+		}
+		return w.replyThroughBox(l, box, port)
+	}
+
+	router := w.routerAt(here.Route)
+	if router == nil || slices.Contains(senders, router.ID) {
+		return nil, w.stop("NO_ROUTE_TO_DESTINATION", here)
+	}
+	if w.isDown(router) {
+		return nil, w.stop("BAD_STATE_ROUTE", here)
+	}
+	w.hop(here)
+	if router.Subnet != subnet.ID && !w.acl(w.subnetOf(router), h, false) {
+		return nil, false
+	}
+	if l.from != nil && router.ID == l.from.ID {
+		return nil, true
+	}
+	return router, w.replyThrough(router, l)
 }
 
 // leadsStraightTo reports whether a route delivers to the owner of the destination address: it is the local route, or
 // it leads to the NAT gateway that has the address.
-func (w *walker) leadsStraightTo(owner *model.Interface, route model.Route) bool {
-	gateway := store.NATGateways.Get(w.r, route.Target)
-	return route.Target == "local" || (gateway != nil && gateway.Interface == owner.ID)
+func (w *walker) leadsStraightTo(owner *model.Interface, here model.Hop) bool {
+	gateway := store.NATGateways.Get(w.r, here.Route.Target)
+	return (here.Route.Target == "local" && here.VPC == owner.VPC) || (gateway != nil && gateway.Interface == owner.ID)
 }
 
 // replyDirectly takes the route that must lead to the leg's beginning without a router. Hosts admit a packet from a
@@ -123,7 +133,7 @@ func (w *walker) replyThrough(router *model.Interface, l *leg) bool {
 	tracks := slices.Contains(l.routers, router.ID)
 
 	origin := l.to
-	if !Owns(origin, h.Source) {
+	if origin == nil || !Owns(origin, h.Source) {
 		origin = w.holder(router.VPC, h.Source)
 	}
 	if !tracks && !w.groups(router, h, false, origin) {

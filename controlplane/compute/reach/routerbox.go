@@ -33,7 +33,7 @@ func siteEnd(r store.Reader, id string) (end, string) {
 
 // siteAddresses returns one address of each network of a connection's site, and those that the other end's rules name there.
 func siteAddresses(r store.Reader, c *model.VPNConnection, other end) (addresses []netip.Addr) {
-	networks := routerbox.SiteNetworks(c)
+	networks := routerbox.SiteNetworks(r, c)
 	if len(networks) == 0 {
 		return []netip.Addr{someone} // the walk then says that a route is missing
 	}
@@ -62,45 +62,50 @@ func siteAddresses(r store.Reader, c *model.VPNConnection, other end) (addresses
 	return addresses
 }
 
-// SiteOf returns the ID of the VPN connection through which a VPC's gateway reaches an address, or "".
+// SiteOf returns the ID of the VPN connection through which the gateways of a VPC reach an address, or "".
 func SiteOf(r store.Reader, vpc string, address netip.Addr) string {
-	g := store.VPNGatewaysByVPC.First(r, vpc)
-	if vpc == "" || g == nil {
+	if vpc == "" {
 		return ""
+	}
+
+	var gateways []string
+	for g := range store.VPNGatewaysByVPC.All(r, vpc) {
+		gateways = append(gateways, g.ID)
+	}
+	for a := range store.TransitAttachmentsByResource.All(r, vpc) {
+		gateways = append(gateways, a.Gateway)
 	}
 
 	var best netip.Prefix
 	id := ""
-	for c := range store.VPNConnectionsByGateway.All(r, g.ID) {
-		if block := longestMatch(routerbox.SiteNetworks(c), address); block.Bits() > best.Bits() {
-			best, id = block, c.ID
+	for _, gateway := range gateways {
+		for c := range store.VPNConnectionsByGateway.All(r, gateway) {
+			if block := longestMatch(routerbox.SiteNetworks(r, c), address); block.Bits() > best.Bits() {
+				best, id = block, c.ID
+			}
 		}
 	}
 	return id
 }
 
-// legFor returns the router box and the leg that a VPC's route leads to. ok is false for any other route, and if the gateway
-// is not attached to the VPC.
-func (w *walker) legFor(route model.Hop) (box *routerbox.Box, leg string, ok bool) {
+// toLeg follows a request or a reply from a VPC's route to the leg of a router box.
+func (w *walker) toLeg(route model.Hop) (box *routerbox.Box, leg string, ok bool) {
 	box = routerbox.Describe(w.r, route.Route.Target)
-	if box == nil || route.Header.Destination.Is6() {
-		return nil, "", false
+	if isTransitGateway(route.Route.Target) {
+		leg, ok = w.toTransitLeg(route)
+		return box, leg, ok
 	}
 
-	at := slices.IndexFunc(box.Legs, func(l routerbox.Leg) bool { return l.VPC == route.VPC })
-	if at < 0 {
-		return nil, "", false
+	if box == nil || route.Header.Destination.Is6() || len(box.Legs) == 0 || box.Legs[0].VPC != route.VPC {
+		return nil, "", w.stop("BAD_STATE_ROUTE", route)
 	}
-	return box, box.Legs[at].ID, true
+	return box, box.Legs[0].ID, true
 }
 
-// toGateway follows a packet that a VPC's route sends to a gateway with a router box.
-func (w *walker) toGateway(route model.Hop) bool {
-	box, leg, ok := w.legFor(route)
-	if !ok {
-		return w.stop("BAD_STATE_ROUTE", route)
-	}
-	return w.throughBox(box, leg, route.Header)
+// toGateway follows a packet that a VPC's route sends to a gateway with a router box. origin is as in leave.
+func (w *walker) toGateway(route model.Hop, origin *model.Interface) bool {
+	box, leg, ok := w.toLeg(route)
+	return ok && w.throughBox(box, leg, route.Header, origin)
 }
 
 // fromSite follows a packet that the other site of a VPN connection sends.
@@ -117,19 +122,21 @@ func (w *walker) fromSite(c *model.VPNConnection, h model.Header) bool {
 	if len(tunnels) == 0 {
 		return w.stop(vpnDown, model.Hop{Kind: model.HopVPN, ID: c.ID, Header: h})
 	}
-	return w.throughBox(box, w.chooseTarget(box, tunnels), h)
+	return w.throughBox(box, w.chooseTarget(box, tunnels), h, nil)
 }
 
 // throughBox follows a request that enters a box by a leg or a tunnel.
-func (w *walker) throughBox(box *routerbox.Box, from string, h model.Header) bool {
+func (w *walker) throughBox(box *routerbox.Box, from string, h model.Header, origin *model.Interface) bool {
 	to, ok := w.cross(box, from, h)
 	if !ok {
 		return false
 	}
 	w.leg().crossing = &crossing{box, from, to}
 
-	if leg := box.Leg(to); leg != nil {
+	if leg := box.Leg(to); leg != nil && leg.Hidden {
 		return w.arrive(leg.VPC, h, nil, nil)
+	} else if leg != nil {
+		return w.sendFrom(store.Interfaces.Get(w.r, leg.ID), h, origin)
 	}
 
 	// The packet has reached the other site.
@@ -155,7 +162,11 @@ func (w *walker) cross(box *routerbox.Box, from string, h model.Header) (to stri
 		}
 	}
 
-	if !store.VPNConnectionsByGateway.Has(w.r, box.ID) && len(box.Legs) < 2 {
+	if isTransitGateway(box.ID) {
+		return w.crossTransit(box, from, table, h)
+	}
+
+	if !store.VPNConnectionsByGateway.Has(w.r, box.ID) {
 		return "", w.stop(vpnDown, here)
 	}
 	route, found := box.Lookup(table, h.Destination)
@@ -232,44 +243,29 @@ func (w *walker) passTunnel(box *routerbox.Box, t *routerbox.Tunnel, h model.Hea
 	return true
 }
 
-// replyFromSite follows the reply to a request that has left through a tunnel, until it is back in the first VPC or site.
-// The box keeps no state, so the reply needs its own route.
-func (w *walker) replyFromSite(l *leg) bool {
-	h, box := l.header.Back(), l.crossing.box
-
-	to, ok := w.cross(box, l.crossing.to, h)
+// replyThroughBox follows a reply that enters a box by a leg or a tunnel. The box keeps no state, so the reply needs its own
+// route. It returns the interface that sends the reply on, or nil if the reply is back at the beginning of l.
+func (w *walker) replyThroughBox(l *leg, box *routerbox.Box, from string) (sender *model.Interface, ok bool) {
+	h := l.header.Back()
+	to, ok := w.cross(box, from, h)
 	if !ok {
-		return false
-	}
-	if l.from == nil {
-		return w.isAtSite(box, to, l.site, h)
+		return nil, false
 	}
 
-	if leg := box.Leg(to); leg == nil || leg.VPC != l.from.VPC {
-		return w.stop("NO_POSSIBLE_DESTINATION", model.Hop{Kind: model.HopVPNGateway, ID: box.ID, Header: h})
+	exit := box.Leg(to)
+	switch {
+	// The tunnel need not belong to the request's connection, because two connections with a route to the same address
+	// lead to the same site.
+	case exit == nil && l.site != "":
+		return nil, true
+	case exit == nil:
+		return nil, w.stop("NO_POSSIBLE_DESTINATION", model.Hop{Kind: model.HopVPN, ID: box.Tunnel(to).Connection.ID, Header: h})
+	case !exit.Hidden:
+		return store.Interfaces.Get(w.r, exit.ID), true
+	case l.from == nil || exit.VPC != l.from.VPC:
+		return nil, w.stop("NO_POSSIBLE_DESTINATION", model.Hop{Kind: model.HopVPNGateway, ID: box.ID, Header: h})
 	}
 
-	// The gateway delivers straight to the owner of the address, even if the request took a router.
-	return w.acl(w.subnetOf(l.from), h, false)
-}
-
-// replyToSite follows a reply that a VPC's route sends to a gateway, back to the site that the request came from.
-func (w *walker) replyToSite(l *leg, route model.Hop) bool {
-	box, leg, ok := w.legFor(route)
-	if !ok {
-		return w.stop("BAD_STATE_ROUTE", route)
-	}
-	w.hop(route)
-
-	to, ok := w.cross(box, leg, route.Header)
-	return ok && w.isAtSite(box, to, l.site, route.Header)
-}
-
-// isAtSite checks that a reply has left a box through a tunnel. That need not be a tunnel of the request's connection,
-// because two connections with a route to the same address lead to the same site.
-func (w *walker) isAtSite(box *routerbox.Box, port, connection string, h model.Header) bool {
-	if box.Tunnel(port) == nil {
-		return w.stop("NO_POSSIBLE_DESTINATION", model.Hop{Kind: model.HopVPN, ID: connection, Header: h})
-	}
-	return true
+	// A virtual private gateway delivers straight to the owner of the address, even if the request took a router.
+	return nil, w.acl(w.subnetOf(l.from), h, false)
 }

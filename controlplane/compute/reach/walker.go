@@ -18,6 +18,7 @@ type walker struct {
 	out     model.Reachability
 	legs    []*leg   // in order; the last one is being walked
 	visited []string // NAT gateways that passed it on
+	entered []boxEntry
 
 	replying       bool // the request has arrived, and its reply is being walked
 	privateOutside bool // see Query
@@ -115,6 +116,11 @@ func (w *walker) leave(i *model.Interface, h model.Header, origin *model.Interfa
 	if (i.Kind == "" || i.Kind == model.KindClientVPN) && !w.groups(i, h, true, nil) {
 		return false
 	}
+	return w.sendFrom(i, h, origin)
+}
+
+// sendFrom follows a packet that has left an interface. origin is as in leave.
+func (w *walker) sendFrom(i *model.Interface, h model.Header, origin *model.Interface) bool {
 	subnet := store.Subnets.Get(w.r, i.Subnet)
 	if subnet == nil {
 		return w.stop("UNKNOWN_RESOURCE", at(i, h))
@@ -136,7 +142,7 @@ func contains(s *model.Subnet, a netip.Addr) bool {
 // the same subnet does not.
 func (w *walker) leavesSubnet(s *model.Subnet, to netip.Addr) bool {
 	_, route := routeFor(w.r, s, to)
-	router := store.Interfaces.Get(w.r, route.Target)
+	router := w.nextHopOf(s, route)
 	return router == nil || router.Subnet != s.ID
 }
 
@@ -156,8 +162,8 @@ func (w *walker) route(i *model.Interface, subnet *model.Subnet, h model.Header,
 		return w.toInternet(i, route.Target, here)
 	case "eigw":
 		return w.toEgressOnly(i, route.Target, here)
-	case "vgw":
-		return w.toGateway(here)
+	case "vgw", "tgw":
+		return w.toGateway(here, origin)
 	case "nat":
 		return w.throughNAT(route.Target, here)
 	case "pcx":
@@ -277,6 +283,9 @@ func (w *walker) throughPeering(id string, here model.Hop, from *model.Subnet, o
 	if other == nil || !slices.ContainsFunc(append(other.CIDRs(), other.IPv6CIDRs()...), contains) {
 		return w.stop("PCX_REQUIRES_ADDRESS_IN_VPC_CIDR", gate)
 	}
+	if w.leg().crossing != nil && !w.inVPC(here.VPC, here.Header.Source) { // a peering carries only its two VPCs' packets
+		return w.stop("PCX_REQUIRES_ADDRESS_IN_VPC_CIDR", gate)
+	}
 	w.hop(gate)
 	w.leg().peering = id
 	return w.arrive(other.ID, here.Header, from, origin)
@@ -285,7 +294,7 @@ func (w *walker) throughPeering(id string, here model.Hop, from *model.Subnet, o
 // arrive delivers a packet to the owner of its destination address in a VPC.
 func (w *walker) arrive(vpc string, h model.Header, from *model.Subnet, origin *model.Interface) bool {
 	for subnet := range store.SubnetsByVPC.All(w.r, vpc) {
-		if i := InterfaceAt(w.r, subnet, h.Destination); i != nil && i.LAN == "" {
+		if i := InterfaceAt(w.r, subnet, h.Destination); i != nil && i.LAN == "" && i.Kind != model.KindTransit {
 			return w.deliver(i, h, from, origin) && (w.arrivedAt(i, h) || w.stop("NO_POSSIBLE_DESTINATION", at(i, h)))
 		}
 	}

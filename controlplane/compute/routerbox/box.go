@@ -9,6 +9,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/aws/ids"
 )
 
 // Box is a gateway as its host and the reachability analysis see it. Legs and tunnels are its ports. Each port has a
@@ -31,6 +32,8 @@ type Leg struct {
 	MAC     string
 	Address netip.Addr
 	Table   string // if the box has no such table, the leg's packets are dropped
+	// Attachment is the ID of the leg's attachment to a transit gateway, or empty.
+	Attachment string
 	// Hidden means that neither the interface nor its subnet has a row. Such a subnet has no network ACL, and routes only
 	// to the VPC's own addresses.
 	Hidden bool
@@ -43,6 +46,7 @@ type Tunnel struct {
 	Index      int // in the connection's tunnels
 	Peer       *model.CustomerGateway
 	Table      string // as in Leg
+	Attachment string // as in Leg
 	// Sources are the blocks from which the other site may send, except for the Box's CloudBlocks.
 	Sources []netip.Prefix
 	// Announced are the blocks that the other site can reach through the tunnel.
@@ -69,7 +73,15 @@ func Describe(r store.Reader, gateway string) *Box {
 	if g := store.VPNGateways.Get(r, gateway); g != nil {
 		return describeVPNGateway(r, g)
 	}
+	if g := store.TransitGateways.Get(r, gateway); g != nil {
+		return describeTransitGateway(r, g)
+	}
 	return nil
+}
+
+// IsGateway reports whether an ID is that of a kind of gateway that has a box.
+func IsGateway(id string) bool {
+	return ids.Valid(ids.VPNGateway, id) || ids.Valid(ids.TransitGateway, id)
 }
 
 // Leg returns the leg with an ID, or nil.

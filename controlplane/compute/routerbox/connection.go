@@ -36,19 +36,22 @@ func TunnelsOf(r store.Reader, c *model.VPNConnection, table string) (tunnels []
 	peer := store.CustomerGateways.Get(r, c.CustomerGateway)
 	for index := range c.Tunnels {
 		if peer != nil && whyIdle(c, index) == "" {
-			t := Tunnel{ID: TunnelID(c.ID, index), Connection: c, Index: index, Peer: peer, Table: table, Sources: SiteNetworks(c)}
+			t := Tunnel{ID: TunnelID(c.ID, index), Connection: c, Index: index, Peer: peer, Table: table, Sources: SiteNetworks(r, c)}
 			tunnels = append(tunnels, t)
 		}
 	}
 	return tunnels
 }
 
-// SiteNetworks returns the destinations of a connection's static routes, or of the routes that either tunnel has learned.
-func SiteNetworks(c *model.VPNConnection) (blocks []netip.Prefix) {
+// SiteNetworks returns the destinations of the static routes to a connection, and of the routes that either tunnel has learned.
+func SiteNetworks(r store.Reader, c *model.VPNConnection) []netip.Prefix {
+	blocks := transitNetworks(r, c)
 	for _, route := range RoutesTo([]*model.VPNConnection{c}) {
 		blocks = append(blocks, route.Destination)
 	}
-	return blocks
+
+	slices.SortFunc(blocks, netip.Prefix.Compare)
+	return slices.Compact(blocks)
 }
 
 // RoutesTo returns the routes to the sites of some connections, sorted by destination. As on EC2, a static route is

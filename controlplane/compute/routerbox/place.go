@@ -10,7 +10,7 @@ import (
 )
 
 // Sync creates, moves or deletes the RouterBox row of a gateway. Call it in each transaction that adds or removes one
-// of the gateway's connections.
+// of the gateway's connections or attachments.
 func Sync(tx *store.Tx, gateway string) error {
 	row, box := store.RouterBoxes.Get(tx, gateway), Describe(tx, gateway)
 	if box == nil || !isNeeded(tx, box) {

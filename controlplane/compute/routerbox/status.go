@@ -85,21 +85,31 @@ func TunnelState(r store.Reader, c *model.VPNConnection, index int) (up bool, wh
 
 const notStarted = "The host has not started the tunnel yet."
 
-// hostProblem says why the reported state of a connection is not current, or returns "".
-func hostProblem(r store.Reader, c *model.VPNConnection) string {
+// WhyStopped says why no host runs a gateway, or returns "".
+func WhyStopped(r store.Reader, gateway string) string {
 	var host *model.Host
-	if row := store.RouterBoxes.Get(r, c.Gateway); row != nil {
+	if row := store.RouterBoxes.Get(r, gateway); row != nil {
 		host = store.Hosts.Get(r, row.Host)
 	}
 
 	switch {
-	case store.Accounts.Get(r, c.Account).Locked():
-		return "The account is suspended."
 	case host == nil:
 		return "No host can run the gateway. A host must be up, and must not be draining."
 	case !host.Up:
 		return "The gateway's host is down, and no other host can replace it."
-	case c.Reporter != host.ID:
+	}
+	return ""
+}
+
+// hostProblem says why the reported state of a connection is not current, or returns "".
+func hostProblem(r store.Reader, c *model.VPNConnection) string {
+	if store.Accounts.Get(r, c.Account).Locked() {
+		return "The account is suspended."
+	}
+	if why := WhyStopped(r, c.Gateway); why != "" {
+		return why
+	}
+	if c.Reporter != store.RouterBoxes.Get(r, c.Gateway).Host {
 		return notStarted
 	}
 	return ""
@@ -149,7 +159,7 @@ func outdatedHosts(r store.Reader, c *model.VPNConnection) (problems []string) {
 
 		for b := range store.BootsByHost.All(r, h.ID) {
 			i := store.Instances.Get(r, b.Instance)
-			if i != nil && b.Phase < model.PhaseEnded && slices.ContainsFunc(box.Legs, func(l Leg) bool { return l.VPC == i.VPCID }) {
+			if i != nil && b.Phase < model.PhaseEnded && slices.ContainsFunc(box.Legs, func(l Leg) bool { return l.Hidden && l.VPC == i.VPCID }) {
 				problems = append(problems, fmt.Sprintf("The instances on %s cannot use the connection until Mica is upgraded there.", h.Name))
 				break
 			}

@@ -56,6 +56,8 @@ var few = map[string]string{
 	"AddPermission": "one policy", "UntagQueue": fiftyTags, "ReceiveMessage": "ten messages", "SendMessageBatch": "ten messages",
 	"DeleteMessageBatch": "ten messages", "ChangeMessageVisibilityBatch": "ten messages",
 
+	"CreateTransitGatewayVpcAttachment": "one subnet in each zone", "ModifyTransitGatewayVpcAttachment": "one subnet in each zone",
+
 	"AssignIpv6Addresses":                         "an interface has at most 50 addresses and prefixes",
 	"UnassignIpv6Addresses":                       "an interface has at most 50 addresses and prefixes",
 	"ModifyInstanceCpuOptions":                    "the number of cores of one instance",

@@ -221,7 +221,7 @@ func tagged(tag string) []string {
 
 // someID matches IDs in responses. The responses that list an account's resources are searched for these IDs.
 var (
-	someID = regexp.MustCompile(`\b([a-z]+(?:-attach)?)-(?:[0-9a-f]{17}|[0-9a-f]{8}-[-0-9a-f]{27})\b`)
+	someID = regexp.MustCompile(`\b([a-z]+(?:-attach|-rtb)?)-(?:[0-9a-f]{17}|[0-9a-f]{8}-[-0-9a-f]{27})\b`)
 	lists  = []string{
 		"DescribeIamInstanceProfileAssociations", // before others that have associations
 		"DescribeInstances", "DescribeVolumes", "DescribeNetworkInterfaces", "DescribeKeyPairs", "DescribeVpcs", "DescribeSubnets", "DescribeSecurityGroups",

@@ -69,7 +69,7 @@ func init() {
 	lists = append(lists, "DescribeVpnGateways", "DescribeVpnConnections", "DescribeVpcBlockPublicAccessExclusions")
 }
 
-// gateways gives both accounts a virtual private gateway with a connection, and the first account an exclusion.
+// gateways gives both accounts a virtual private gateway with a connection, and a transit gateway. The first also gets an exclusion.
 func (w World) gateways(t *testing.T) {
 	t.Helper()
 	vpc := idIn(t, "vpc", w.First("DescribeVpcs", url.Values{}))
@@ -77,6 +77,8 @@ func (w World) gateways(t *testing.T) {
 	idIn(t, "vpc", w.First("AttachVpnGateway", url.Values{"VpnGatewayId": {gateway}, "VpcId": {vpc}}))
 	connectSite(t, w.First, gateway)
 	connectSite(t, w.Second, idIn(t, "vgw", w.Second("CreateVpnGateway", url.Values{"Type": {"ipsec.1"}})))
+	attachToTransitGateway(t, w.First)
+	attachToTransitGateway(t, w.Second)
 	exclusion := url.Values{"VpcId": {vpc}, "InternetGatewayExclusionMode": {"allow-egress"}}
 	idIn(t, "exclude", w.First("CreateVpcBlockPublicAccessExclusion", exclusion))
 }

@@ -90,20 +90,23 @@ func (k conditionKeys) setResourceTags(tags model.Tags) {
 
 // idKeys names the key that holds a resource's id. Its value is "*" for a resource that is being created.
 var idKeys = map[string]string{
-	"dhcp-options":           "DhcpOptionsID",
-	"elastic-ip":             "AllocationId",
-	"image":                  "ImageID",
-	"instance":               "InstanceID",
-	"internet-gateway":       "InternetGatewayID",
-	"network-acl":            "NetworkAclID",
-	"network-interface":      "NetworkInterfaceID",
-	"route-table":            "RouteTableID",
-	"security-group":         "SecurityGroupID",
-	"snapshot":               "SnapshotID",
-	"subnet":                 "SubnetID",
-	"volume":                 "VolumeID",
-	"vpc":                    "VpcID",
-	"vpc-peering-connection": "VpcPeeringConnectionID",
+	"dhcp-options":                "DhcpOptionsID",
+	"elastic-ip":                  "AllocationId",
+	"image":                       "ImageID",
+	"instance":                    "InstanceID",
+	"internet-gateway":            "InternetGatewayID",
+	"network-acl":                 "NetworkAclID",
+	"network-interface":           "NetworkInterfaceID",
+	"route-table":                 "RouteTableID",
+	"security-group":              "SecurityGroupID",
+	"snapshot":                    "SnapshotID",
+	"subnet":                      "SubnetID",
+	"transit-gateway":             "transitGatewayId",
+	"transit-gateway-attachment":  "transitGatewayAttachmentId",
+	"transit-gateway-route-table": "transitGatewayRouteTableId",
+	"volume":                      "VolumeID",
+	"vpc":                         "VpcID",
+	"vpc-peering-connection":      "VpcPeeringConnectionID",
 }
 
 // nameKeys names the key that holds a resource's name, for the types whose ARNs contain the name instead of the id.

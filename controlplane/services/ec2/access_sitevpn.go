@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/routerbox"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/aws/ids"
 )
 
 // forEachTunnel authorizes a request's VPN connection once for each of its tunnels, so that a policy limits both. v is the
@@ -38,6 +39,9 @@ func (r *accessOf) forEachTunnel(v *model.VPNConnection) {
 func tunnelKeys(v *model.VPNConnection, t model.VPNTunnel, k conditionKeys) {
 	k.set("AuthenticationType", "PreSharedKey")
 	k.set("GatewayType", "VGW")
+	if ids.Valid(ids.TransitGateway, v.Gateway) {
+		k.set("GatewayType", "TGW")
+	}
 	k.set("RoutingType", "Static")
 	if v.BGP {
 		k.set("RoutingType", "BGP")

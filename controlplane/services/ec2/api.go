@@ -87,7 +87,7 @@ func With(deps Deps) func(*kit.Env) kit.Service {
 			API: wire.EC2, Register: a.register, Quotas: Quotas(), Policies: managedPolicies,
 			Tags: resourceTags, TagIndex: tagIndex, TagKey: "ec2:ResourceTag",
 			Findings: a.findings, UnsetKeys: unsetKeys,
-			Problems: problem.Join(instanceProblems, snapshotProblems, importProblems, a.fleetProblems, vpnProblems),
+			Problems: problem.Join(instanceProblems, snapshotProblems, importProblems, a.fleetProblems, vpnProblems, transitProblems),
 			Loops: []reconcile.Loop{
 				{Name: "market", Keys: market.Keys, Do: market.Do, Hint: market.Hint, Interval: 10 * time.Minute, Timeout: time.Minute, Workers: 2, Account: marketAccount, Urgent: true},
 				runlimit.Loop(env.Metrics),

@@ -39,6 +39,14 @@ var deletions = map[string]deletion{
 		ok[gen.DeleteVpnConnectionResult](c, "DeleteVpnConnection", "VpnConnectionId", id)
 		return id
 	}},
+	"DescribeTransitGateways": {"TransitGatewayIds.1", "deleted", false, func(c *cloud) string {
+		return *c.deletedTransitGateway().TransitGatewayId
+	}},
+	"DescribeTransitGatewayRouteTables": {"TransitGatewayRouteTableIds.1", "deleted", false, func(c *cloud) string {
+		return *c.deletedTransitGateway().Options.AssociationDefaultRouteTableId
+	}},
+	"DescribeTransitGatewayAttachments":    {"TransitGatewayAttachmentIds.1", "deleted", false, (*cloud).deletedAttachment},
+	"DescribeTransitGatewayVpcAttachments": {"TransitGatewayAttachmentIds.1", "deleted", false, (*cloud).deletedAttachment},
 	"DescribeVpcEndpoints": {"VpcEndpointId.1", "deleted", false, func(c *cloud) string {
 		vpc := c.vpc("10.0.0.0/16")
 		id := *ok[gen.CreateVpcEndpointResult](c, "CreateVpcEndpoint", "VpcId", vpc, "ServiceName", "com.amazonaws."+region+".s3").VpcEndpoint.VpcEndpointId
@@ -198,4 +206,22 @@ func TestEveryDeletedStateOfTheModelIsCovered(t *testing.T) {
 	if !slices.Equal(have, want) {
 		t.Errorf("the tests cover %v, but the model has a deleted state for %v", have, want)
 	}
+}
+
+func (c *cloud) deletedTransitGateway() *gen.TransitGateway {
+	g := ok[gen.CreateTransitGatewayResult](c, "CreateTransitGateway").TransitGateway
+	ok[gen.DeleteTransitGatewayResult](c, "DeleteTransitGateway", "TransitGatewayId", *g.TransitGatewayId)
+	return g
+}
+
+func (c *cloud) deletedAttachment() string {
+	gateway := *ok[gen.CreateTransitGatewayResult](c, "CreateTransitGateway").TransitGateway.TransitGatewayId
+	vpc := c.vpc("10.0.0.0/16")
+	subnet := *ok[gen.CreateSubnetResult](c, "CreateSubnet", "VpcId", vpc, "CidrBlock", "10.0.0.0/24").Subnet.SubnetId
+
+	made := ok[gen.CreateTransitGatewayVpcAttachmentResult](c, "CreateTransitGatewayVpcAttachment",
+		"TransitGatewayId", gateway, "VpcId", vpc, "SubnetIds.1", subnet)
+	id := *made.TransitGatewayVpcAttachment.TransitGatewayAttachmentId
+	ok[gen.DeleteTransitGatewayVpcAttachmentResult](c, "DeleteTransitGatewayVpcAttachment", "TransitGatewayAttachmentId", id)
+	return id
 }

@@ -24,3 +24,20 @@ func vpnProblems(v store.View, scope problem.Scope) (out []problem.Problem) {
 	}
 	return out
 }
+
+var transitStopped = problem.Define(problem.Kind{
+	Name: "transit-gateway-stopped", Severity: problem.Critical, Needs: "ec2:DescribeTransitGateways",
+	Title: "Transit gateway {name} forwards no packets", Page: "/network/{id}",
+	Many: "transit gateways forward no packets", List: "/network/transit-gateways",
+	Remedy:      problem.Remedy{Label: "Show gateway", Command: "aws ec2 describe-transit-gateways --transit-gateway-ids {id}"},
+	Consequence: true,
+})
+
+func transitProblems(v store.View, scope problem.Scope) (out []problem.Problem) {
+	for g := range store.TransitGatewaysByAccount.Prefix(v, scope.Account) {
+		if why := routerbox.WhyStopped(v, g.ID); why != "" && store.TransitAttachmentsByGateway.Has(v, g.ID) {
+			out = append(out, transitStopped.Of(g.Owned, g.ID, g.Tags["Name"], why))
+		}
+	}
+	return out
+}

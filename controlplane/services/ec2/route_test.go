@@ -43,7 +43,7 @@ func TestRoutes(t *testing.T) {
 		{"InvalidNetworkInterfaceID.NotFound", "", add("1.0.0.0/8", "NetworkInterfaceId", "eni-0123456789abcdef0")},
 		{"InvalidInstanceID.NotFound", "", add("1.0.0.0/8", "InstanceId", "i-0123456789abcdef0")},
 		{"InvalidParameterValue", "IPv6", add("1.0.0.0/8", "EgressOnlyInternetGatewayId", "eigw-0123456789abcdef0")},
-		{"Unsupported", "transitGatewayId", add("1.0.0.0/8", "TransitGatewayId", "tgw-0123456789abcdef0")},
+		{"Unsupported", "carrierGatewayId", add("1.0.0.0/8", "CarrierGatewayId", "cagw-0123456789abcdef0")},
 		{"InvalidParameterValue", "Route destination doesn't match any subnet CIDR blocks.", add("10.0.1.0/25", "NetworkInterfaceId", eni)},
 		{"InvalidParameterValue", "link-local", add("169.254.169.254/32", "GatewayId", g)},
 		{"InvalidParameterValue", "not a valid CIDR block", add("1.0.0.0", "GatewayId", g)},

@@ -59,6 +59,9 @@ const (
 	HopVPN        = "vpn-connection"
 	HopNAT        = "nat-gateway"
 	HopPeering    = "vpc-peering-connection"
+	// HopTransitTable has the destination of its route, and the ID of the VPC or VPN connection that this leads to.
+	HopTransitTable      = "transit-gateway-route-table"
+	HopTransitAttachment = "transit-gateway-attachment"
 )
 
 // Hop is a component on a packet's path, with the rule, entry or route that applies there.

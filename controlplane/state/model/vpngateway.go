@@ -39,11 +39,11 @@ type RouterBox struct {
 type VPNConnection struct {
 	ID string // vpn-...
 	Owned
-	Gateway         string // the ID of the gateway, and so of its RouterBox
+	Gateway         string // the ID of a virtual private gateway or a transit gateway, and so of its RouterBox
 	CustomerGateway string
 	WireGuard       bool           // false means IPsec
 	BGP             bool           // the routes come from BGP instead of Routes
-	Routes          []netip.Prefix // the networks at the other site
+	Routes          []netip.Prefix // the networks at the other site; a transit gateway has them in its own tables
 	// Only packets between these blocks use the connection. EC2 calls them the local and the remote network.
 	SiteBlock, CloudBlock netip.Prefix
 	Tunnels               []VPNTunnel // always two

@@ -157,6 +157,9 @@ func (r *parser) vpc(v *agentpb.VPC) *plan.VPC {
 		out.Subnets = append(out.Subnets, r.subnet(s))
 	}
 	r.addGatewaySubnet(out, v.GatewaySubnet)
+	for _, p := range v.TransitPeers {
+		out.TransitPeers = append(out.TransitPeers, plan.TransitPeer{VPC: p.VpcId, CIDRs: r.prefixes(p.VpcId, p.Cidrs), Legs: p.Legs})
+	}
 	for _, l := range v.Acls {
 		out.ACLs = append(out.ACLs, r.acl(l))
 	}

@@ -23,6 +23,9 @@ const (
 	InternetGateway   = "igw"
 	VPNGateway        = "vgw"
 	VPNConnection     = "vpn"
+	TransitGateway    = "tgw"
+	TransitAttachment = "tgw-attach"
+	TransitTable      = "tgw-rtb"
 	ClientVPN         = "cvpn-endpoint"
 	ClientVPNAssoc    = "cvpn-assoc"
 	LAN               = "op" // an Outpost

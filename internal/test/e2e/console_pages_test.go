@@ -175,6 +175,7 @@ instance, image = %q, %q
 of = lambda service: boto3.client(service, endpoint_url=os.environ["MICA_ENDPOINT"])
 named = lambda kind: [{"ResourceType": kind, "Tags": [{"Key": "Name", "Value": "demo"}]}]
 ec2.create_key_pair(KeyName="demo")
+ec2.create_transit_gateway(TagSpecifications=named("transit-gateway"))
 ec2.allocate_address(TagSpecifications=named("elastic-ip"))
 of("s3").create_bucket(Bucket="demo", CreateBucketConfiguration={"LocationConstraint": ec2.meta.region_name})
 for key, size in (("small.txt", 900), ("large.bin", 3 << 20), ("photos/cat.jpg", 40 << 10)):
@@ -202,7 +203,8 @@ func TestConsoleSearch(t *testing.T) {
 
 	o := newOwner(t, m)
 	found := kinds(o.Browser, "dem")
-	core := []string{"instance", "instance snapshot", "key pair", "Elastic IP", "bucket", "user", "role", "class", "student", "account", "VPN connection"}
+	core := []string{"instance", "instance snapshot", "key pair", "Elastic IP", "bucket", "user", "role", "class", "student", "account",
+		"VPN connection", "transit gateway"}
 	for _, kind := range append(core, fixtures.Lines("search")...) {
 		if !slices.Contains(found, kind) {
 			t.Errorf("search finds no %s, only %q", kind, found)

@@ -28,6 +28,7 @@ func (o *Owner) check() {
 	o.checkObjects()
 	o.checkVault()
 	o.checkFiles()
+	o.checkGateway()
 
 	if message, times := o.w.MostRepeated(); times > retriesAMinute {
 		o.fail(Settles, "%q was logged %d times in one minute", message, times)

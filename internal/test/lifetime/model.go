@@ -12,6 +12,7 @@ type expected struct {
 	detached  map[string]*disk     // by name
 	snapshots map[string]*snapshot // by name
 	files     *disk                // the file system, or nil
+	gateway   *gateway             // or nil
 
 	keptDisks map[string]bool // the volumes that failovers have left, by ID
 

@@ -129,6 +129,8 @@ func init() { // the functions refer to the table
 		"replicate-files": {weight: 2, do: (*Owner).replicateFiles},
 		"restore-files":   {options: []string{"copy"}, weight: 2, calm: true, do: (*Owner).restoreFiles},
 
+		"link-networks": {weight: 2, calm: true, do: (*Owner).linkNetworks},
+
 		"put-object":     {weight: 4, whileAway: 1, do: (*Owner).putObject},
 		"encrypt-bucket": {options: []string{"kms"}, weight: 2, calm: true, do: (*Owner).encryptBucket},
 		"move-bucket":    {weight: 2, do: (*Owner).moveBucket},

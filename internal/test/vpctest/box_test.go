@@ -1,11 +1,8 @@
 package vpctest
 
 import (
-	"fmt"
 	"log/slog"
 	"math/rand/v2"
-	"net"
-	"net/netip"
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/compute/dispatch"
@@ -14,7 +11,6 @@ import (
 	"github.com/micacloud/mica/hostagent/network/sitevpn"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
-	"github.com/micacloud/mica/netplane/plan"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -118,66 +114,4 @@ func (r *run) check(when string, want outcomes) {
 
 func (c *cloud) cellTo(from, to *guest, s service) cell {
 	return cell{from: from, to: to, src: c.interfaceOf(from).PrivateIP, dst: c.interfaceOf(to).PrivateIP, service: s}
-}
-
-// TestBoxWithSeveralLegs plans a box with a leg in each of three VPCs, and two tables. The first VPC is a hub that reaches the
-// two others, which must not reach each other.
-func TestBoxWithSeveralLegs(t *testing.T) {
-	t.Parallel()
-	c := emptyCloud(t)
-	box := plan.RouterBox{ID: "tgw-0123456789abcdef0", Tables: []plan.BoxTable{{ID: "hub"}, {ID: "spokes"}}}
-
-	var guests []*guest
-	for n, name := range []string{"hub", "left", "right"} {
-		s := c.addVPC(n+1, 1)[0]
-		inCloud := netip.MustParsePrefix("10.0.0.0/8")
-
-		// Each host needs the VPC. The second guest is on the other host than the box.
-		c.addGuest(name+"-idle", s, 0)
-		guests = append(guests, c.addGuest(name, s, 1, rule{service: web, block: inCloud}, rule{service: dns, block: inCloud}))
-
-		leg := plan.Leg{
-			ID: fmt.Sprintf("eni-%017x", n+1), VPC: s.vpc, SubnetID: s.id, Table: box.Tables[min(n, 1)].ID,
-			MAC: net.HardwareAddr{2, 0, 0, 0, 1, byte(n)}, PrivateIP: s.address(99),
-		}
-		box.Legs = append(box.Legs, leg)
-
-		table := &box.Tables[1-min(n, 1)]
-		table.Routes = append(table.Routes, plan.BoxRoute{To: s.block, Targets: []string{leg.ID}})
-	}
-
-	r := &run{site: newSite(c)}
-	r.editInput = func(host int, input *plan.Host) {
-		if host == 0 {
-			input.RouterBoxes = []plan.RouterBox{box}
-		}
-		for n := range input.VPCs {
-			routeToLeg(&input.VPCs[n], box.Legs)
-		}
-	}
-	r.apply()
-
-	hub, left, right := guests[0], guests[1], guests[2]
-	r.check("with two tables", outcomes{
-		c.cellTo(hub, left, web):   left.name,
-		c.cellTo(hub, right, dns):  right.name,
-		c.cellTo(right, hub, web):  hub.name,
-		c.cellTo(hub, left, ssh):   silence,
-		c.cellTo(left, right, dns): silence,
-		c.cellTo(right, left, web): silence,
-	})
-}
-
-// routeToLeg tells a VPC about its leg on the first host, and sends its traffic for other VPCs there.
-func routeToLeg(v *plan.VPC, legs []plan.Leg) {
-	for _, leg := range legs {
-		if leg.VPC != v.ID {
-			continue
-		}
-
-		v.Remotes = append(v.Remotes, plan.Remote{
-			ID: leg.ID, SubnetID: leg.SubnetID, MAC: leg.MAC, PrivateIP: leg.PrivateIP, Host: underlayOf(0), Router: true,
-		})
-		v.Subnets[0].Routes = append(v.Subnets[0].Routes, plan.SubnetRoute{To: netip.MustParsePrefix("10.0.0.0/8"), Target: leg.ID})
-	}
 }

@@ -23,8 +23,9 @@ type cloud struct {
 	story []string
 
 	hosts   int
-	gateway string // the internet gateway of the first VPC
-	nat     string // the NAT gateway, or ""
+	gateway string   // the internet gateway of the first VPC
+	nat     string   // the NAT gateway, or ""
+	transit *transit // or nil
 	subnets []*subnet
 	groups  []*group
 	guests  []*guest

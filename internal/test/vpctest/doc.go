@@ -1,6 +1,6 @@
 // Package vpctest checks that placement never changes what a guest can reach.
 //
-// A seed creates a random VPC through the API. The servers' assignments for one to three hosts are applied to the real
+// A seed creates a random VPC through the API, sometimes with a peer or a transit gateway. The servers' assignments for one to three hosts are applied to the real
 // kernel, with network namespaces as hosts and guests. Real packets must then agree with `mica explain path`: as the
 // guests were placed, after migrations and moved addresses, and with all guests on one host.
 //

@@ -10,7 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// drawCloud creates the VPC of a seed, and sometimes a peer.
+// drawCloud creates the VPC of a seed, and sometimes a peer or a transit gateway.
 func drawCloud(t testing.TB, seed uint64) *cloud {
 	c := &cloud{t: t, api: servicetest.NewCaller(t, "ec2"), rand: rand.New(rand.NewPCG(seed, 0))}
 	c.hosts = pick(c, 1, 2, 2, 3, 3, 3, 3, 3)
@@ -27,7 +27,7 @@ func drawCloud(t testing.TB, seed uint64) *cloud {
 	peering := c.connect(own[0], peer)
 
 	c.drawGroups()
-	c.drawACLs()
+	c.drawACLs(c.subnets)
 	c.drawGuests(own, peer)
 	c.drawNAT(own[0])
 
@@ -35,6 +35,9 @@ func drawCloud(t testing.TB, seed uint64) *cloud {
 	c.drawDefaultRoutes(own)
 	c.drawPeerRoutes(own, peer, peering)
 
+	if c.chance(40) {
+		c.drawTransit(own)
+	}
 	return c
 }
 
@@ -131,13 +134,15 @@ func (c *cloud) launch(s *subnet, router bool) {
 func (c *cloud) allocate() string { return c.do(`AllocateAddress {}`).Get("AllocationId") }
 
 func (c *cloud) drawNAT(public *subnet) {
-	if !c.chance(60) {
-		return
+	if c.chance(60) {
+		c.addNAT(public, c.rand.IntN(c.hosts))
 	}
+}
 
+func (c *cloud) addNAT(public *subnet, host int) {
 	created := c.do(`CreateNatGateway {"SubnetId":%q,"AllocationId":%q,"PrivateIpAddress":%q}`, public.id, c.allocate(), public.address(99))
 	c.nat = created.Get("NatGateway.NatGatewayId")
-	c.placeNAT(c.rand.IntN(c.hosts))
+	c.placeNAT(host)
 }
 
 // route adds a route, unless the table has one for the destination. target is the JSON member that names the next hop.

@@ -68,7 +68,9 @@ type expectation struct {
 	through []string
 	// before is the number of those that the request crosses.
 	before int
-	reason string
+	// transits is how often the request crosses the transit gateway.
+	transits int
+	reason   string
 }
 
 func (e expectation) outcome(c cell) string {
@@ -152,6 +154,9 @@ func (c *cloud) explain(x cell) expectation {
 		}
 		if n < len(path.Forward) {
 			e.before = len(e.through)
+		}
+		if n < len(path.Forward) && hop.Kind == model.HopTransitTable {
+			e.transits++
 		}
 		if hop.Kind != model.HopGroup && hop.Kind != model.HopACL {
 			fmt.Fprintf(&reason, "\n  %s to %s: %s %s", hop.Header.Source, hop.Header.Destination, hop.ID, hop.Route.Target)

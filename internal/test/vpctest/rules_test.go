@@ -53,12 +53,7 @@ func (c *cloud) groupsOf(vpc string) []*group {
 func (c *cloud) drawGroups() {
 	for _, s := range c.subnets {
 		for n := len(c.groupsOf(s.vpc)); n < 3; n++ {
-			id := c.do(`CreateSecurityGroup {"VpcId":%q,"GroupName":"group%d","GroupDescription":"test"}`, s.vpc, n).Get("GroupId")
-			c.groups = append(c.groups, &group{id: id, vpc: s.vpc})
-
-			for r := range store.SecurityRulesByGroup.All(c.rows(), id) {
-				c.api.Do(`RevokeSecurityGroupEgress {"GroupId":%q,"SecurityGroupRuleId":[%q]}`, id, r.ID)
-			}
+			c.addGroup(s.vpc, fmt.Sprint("group", n))
 		}
 	}
 
@@ -66,6 +61,18 @@ func (c *cloud) drawGroups() {
 		c.drawRules(g, false, 15)
 		c.drawRules(g, true, 50)
 	}
+}
+
+// addGroup creates a group without rules.
+func (c *cloud) addGroup(vpc, name string) *group {
+	id := c.do(`CreateSecurityGroup {"VpcId":%q,"GroupName":%q,"GroupDescription":"test"}`, vpc, name).Get("GroupId")
+	for r := range store.SecurityRulesByGroup.All(c.rows(), id) {
+		c.api.Do(`RevokeSecurityGroupEgress {"GroupId":%q,"SecurityGroupRuleId":[%q]}`, id, r.ID)
+	}
+
+	g := &group{id: id, vpc: vpc}
+	c.groups = append(c.groups, g)
+	return g
 }
 
 // drawRules adds the rules of one direction. With a chance of open percent, they allow everything.
@@ -140,8 +147,8 @@ func (c *cloud) allows(g *guest, egress bool, s service, peer netip.Addr) bool {
 }
 
 // drawACLs gives some subnets an ACL that denies a few things.
-func (c *cloud) drawACLs() {
-	for _, s := range c.subnets {
+func (c *cloud) drawACLs(subnets []*subnet) {
+	for _, s := range subnets {
 		if !c.chance(40) {
 			continue
 		}

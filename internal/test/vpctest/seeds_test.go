@@ -67,11 +67,16 @@ const (
 	kindRestarted = "a reset after a restart"
 	kindNATMoved  = "a reset after the NAT gateway moved"
 	kindRerouted  = "a connection whose route moved to another router"
+
+	kindTransit       = "a path through the transit gateway"
+	kindTransitRouted = "a path through the transit gateway and a router or the NAT gateway"
+	kindTransitMoved  = "a connection while the transit gateway moved"
 )
 
 var allKinds = []string{
 	kindDenied, kindRouted4, kindRouted6, kindNAT, kindPod, kindMigrated,
 	kindFloating, kindElastic, kindRestarted, kindNATMoved, kindRerouted,
+	kindTransit, kindTransitRouted, kindTransitMoved,
 }
 
 type tally struct {
@@ -138,6 +143,7 @@ func runSeed(t *testing.T, seed uint64, tried *tally) {
 	spread := r.checkMatrix("after the moves")
 
 	r.checkMovedNAT()
+	r.checkMovedTransit()
 	r.checkMigrations(func() {
 		for _, g := range c.guests {
 			r.migrate(g, 0)
@@ -228,6 +234,10 @@ func (r *run) count(x cell, e expectation) {
 		r.tried.add(kindDenied, 1)
 	case x.to != nil && x.dst == x.to.pod:
 		r.tried.add(kindPod, 1)
+	case e.transits > 0 && len(e.through) > 0:
+		r.tried.add(kindTransitRouted, 1)
+	case e.transits > 0:
+		r.tried.add(kindTransit, 1)
 	case slices.Contains(e.through, r.nat):
 		r.tried.add(kindNAT, 1)
 	case len(e.through) > 0 && x.dst.Is4():
@@ -366,6 +376,21 @@ func (r *run) checkMovedNAT() {
 	r.placeNAT(0)
 	r.apply()
 	r.checkResets(kindNATMoved, all, func(x cell) *guest { return x.to })
+}
+
+// checkMovedTransit moves the transit gateway to the first host. It has no state, so its connections go on.
+func (r *run) checkMovedTransit() {
+	if r.transit == nil || store.RouterBoxes.Get(r.rows(), r.transit.id).Host == hostID(0) {
+		return
+	}
+
+	all := r.open(func(_ cell, e expectation) bool { return e.transits > 0 })
+	defer hangUp(all)
+
+	r.placeTransit(0)
+	r.apply()
+	r.tried.add(kindTransitMoved, len(all))
+	r.talk(kindTransitMoved, all, serverOf)
 }
 
 // checkMovedRoute fails over from one router to another. Connections within the VPC go on if new ones are possible.

@@ -88,7 +88,12 @@ func (v *vpnRun) connect(peer netip.Addr, members string) string {
 	}
 
 	customer := v.do(`CreateCustomerGateway {"Type":"ipsec.1"%s}`, address).Get("CustomerGateway.CustomerGatewayId")
-	created := v.do(`CreateVpnConnection {"Type":"ipsec.1","VpnGatewayId":%q,"CustomerGatewayId":%q,%s}`, v.gateway, customer, members)
+	gateway := fmt.Sprintf(`"VpnGatewayId":%q`, v.gateway)
+	if v.transit != nil {
+		gateway = v.viaTransit()
+	}
+
+	created := v.do(`CreateVpnConnection {"Type":"ipsec.1",%s,"CustomerGatewayId":%q,%s}`, gateway, customer, members)
 	return created.Get("VpnConnection.VpnConnectionId")
 }
 

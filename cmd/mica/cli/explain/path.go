@@ -170,6 +170,10 @@ func hopText(p *adminapi.Path, h model.Hop) string {
 		return gatewayHopText(h)
 	case model.HopVPN:
 		return connectionHopText(h)
+	case model.HopTransitTable:
+		return transitTableText(h)
+	case model.HopTransitAttachment:
+		return attachmentText(h)
 	case model.HopInterface:
 		if h.ID == "" {
 			return fmt.Sprintf("no network interface in %s has the address %s", h.VPC, h.Header.Destination)
@@ -210,7 +214,7 @@ func hopCommands(p *adminapi.Path, h model.Hop, prefix string) []string {
 		return []string{"ip netns exec " + plan.ServiceNamespaceName(prefix, p.NAT[h.ID]) + " iptables -t nat -S POSTROUTING"}
 	case model.HopClientVPNRoute, model.HopClientVPNRule:
 		return []string{"ip netns exec " + plan.ServiceNamespaceName(prefix, p.NAT[h.ID]) + " iptables -S authorized"}
-	case model.HopVPNGateway, model.HopVPN:
+	case model.HopVPNGateway, model.HopVPN, model.HopTransitTable:
 		return boxCommands(p, h, prefix)
 	case model.HopPeering:
 		return []string{"ip -n " + ns + " -d link show dev " + plan.PeeringName(h.ID)}

@@ -423,6 +423,25 @@ func (v *AssociateSubnetCidrBlockRequest) DecodeQuery(d *query.Decoder, n *query
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *AssociateTransitGatewayRouteTableRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TransitGatewayRouteTableId":
+			v.TransitGatewayRouteTableId = d.String(k)
+		case "TransitGatewayAttachmentId":
+			v.TransitGatewayAttachmentId = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.TransitGatewayRouteTableId != nil, n, "TransitGatewayRouteTableId")
+	d.Require(v.TransitGatewayAttachmentId != nil, n, "TransitGatewayAttachmentId")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *AssociateVpcCidrBlockRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -2572,6 +2591,158 @@ func (v *CreateTrafficMirrorTargetRequest) DecodeQuery(d *query.Decoder, n *quer
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *CreateTransitGatewayPrefixListReferenceRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TransitGatewayRouteTableId":
+			v.TransitGatewayRouteTableId = d.String(k)
+		case "PrefixListId":
+			v.PrefixListId = d.String(k)
+		case "TransitGatewayAttachmentId":
+			v.TransitGatewayAttachmentId = d.String(k)
+		case "Blackhole":
+			v.Blackhole = d.Bool(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.TransitGatewayRouteTableId != nil, n, "TransitGatewayRouteTableId")
+	d.Require(v.PrefixListId != nil, n, "PrefixListId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *CreateTransitGatewayRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Description":
+			v.Description = d.Text(k)
+		case "Options":
+			if e := new(TransitGatewayRequestOptions); d.Given(e, k) {
+				v.Options = e
+			}
+		case "TagSpecification":
+			v.TagSpecifications = []*TagSpecification{}
+			for k := range d.Items(k, "") {
+				e := new(TagSpecification)
+				e.DecodeQuery(d, k)
+				v.TagSpecifications = append(v.TagSpecifications, e)
+			}
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *CreateTransitGatewayRouteRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "DestinationCidrBlock":
+			v.DestinationCidrBlock = d.String(k)
+		case "TransitGatewayRouteTableId":
+			v.TransitGatewayRouteTableId = d.String(k)
+		case "TransitGatewayAttachmentId":
+			v.TransitGatewayAttachmentId = d.String(k)
+		case "Blackhole":
+			v.Blackhole = d.Bool(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.DestinationCidrBlock != nil, n, "DestinationCidrBlock")
+	d.Require(v.TransitGatewayRouteTableId != nil, n, "TransitGatewayRouteTableId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *CreateTransitGatewayRouteTableRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TransitGatewayId":
+			v.TransitGatewayId = d.String(k)
+		case "TagSpecifications":
+			v.TagSpecifications = []*TagSpecification{}
+			for k := range d.Items(k, "") {
+				e := new(TagSpecification)
+				e.DecodeQuery(d, k)
+				v.TagSpecifications = append(v.TagSpecifications, e)
+			}
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.TransitGatewayId != nil, n, "TransitGatewayId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *CreateTransitGatewayVpcAttachmentRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TransitGatewayId":
+			v.TransitGatewayId = d.String(k)
+		case "VpcId":
+			v.VpcId = d.String(k)
+		case "SubnetIds":
+			v.SubnetIds = []string{}
+			for k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.SubnetIds = append(v.SubnetIds, *e)
+				}
+			}
+		case "Options":
+			if e := new(CreateTransitGatewayVpcAttachmentRequestOptions); d.Given(e, k) {
+				v.Options = e
+			}
+		case "TagSpecifications":
+			v.TagSpecifications = []*TagSpecification{}
+			for k := range d.Items(k, "") {
+				e := new(TagSpecification)
+				e.DecodeQuery(d, k)
+				v.TagSpecifications = append(v.TagSpecifications, e)
+			}
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.TransitGatewayId != nil, n, "TransitGatewayId")
+	d.Require(v.VpcId != nil, n, "VpcId")
+	d.Require(len(v.SubnetIds) > 0, n, "SubnetIds")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *CreateTransitGatewayVpcAttachmentRequestOptions) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "DnsSupport":
+			v.DnsSupport = d.Enum(k, valuesDnsSupportValue)
+		case "SecurityGroupReferencingSupport":
+			v.SecurityGroupReferencingSupport = d.Enum(k, valuesSecurityGroupReferencingSupportValue)
+		case "Ipv6Support":
+			d.Default(k, "disable")
+		case "ApplianceModeSupport":
+			v.ApplianceModeSupport = d.Enum(k, valuesApplianceModeSupportValue)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *CreateVolumePermission) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -2892,7 +3063,7 @@ func (v *CreateVpnConnectionRequest) DecodeQuery(d *query.Decoder, n *query.Node
 		case "VpnGatewayId":
 			v.VpnGatewayId = d.String(k)
 		case "TransitGatewayId":
-			d.Refuse(k)
+			v.TransitGatewayId = d.String(k)
 		case "VpnConcentratorId":
 			d.Refuse(k)
 		case "TagSpecification":
@@ -3539,6 +3710,92 @@ func (v *DeleteTrafficMirrorTargetRequest) DecodeQuery(d *query.Decoder, n *quer
 		}
 	}
 	d.Require(v.TrafficMirrorTargetId != nil, n, "TrafficMirrorTargetId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DeleteTransitGatewayPrefixListReferenceRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TransitGatewayRouteTableId":
+			v.TransitGatewayRouteTableId = d.String(k)
+		case "PrefixListId":
+			v.PrefixListId = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.TransitGatewayRouteTableId != nil, n, "TransitGatewayRouteTableId")
+	d.Require(v.PrefixListId != nil, n, "PrefixListId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DeleteTransitGatewayRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TransitGatewayId":
+			v.TransitGatewayId = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.TransitGatewayId != nil, n, "TransitGatewayId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DeleteTransitGatewayRouteRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TransitGatewayRouteTableId":
+			v.TransitGatewayRouteTableId = d.String(k)
+		case "DestinationCidrBlock":
+			v.DestinationCidrBlock = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.TransitGatewayRouteTableId != nil, n, "TransitGatewayRouteTableId")
+	d.Require(v.DestinationCidrBlock != nil, n, "DestinationCidrBlock")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DeleteTransitGatewayRouteTableRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TransitGatewayRouteTableId":
+			v.TransitGatewayRouteTableId = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.TransitGatewayRouteTableId != nil, n, "TransitGatewayRouteTableId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DeleteTransitGatewayVpcAttachmentRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TransitGatewayAttachmentId":
+			v.TransitGatewayAttachmentId = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.TransitGatewayAttachmentId != nil, n, "TransitGatewayAttachmentId")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -5958,6 +6215,134 @@ func (v *DescribeTrafficMirrorTargetsRequest) DecodeQuery(d *query.Decoder, n *q
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *DescribeTransitGatewayAttachmentsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TransitGatewayAttachmentIds":
+			v.TransitGatewayAttachmentIds = []string{}
+			for k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.TransitGatewayAttachmentIds = append(v.TransitGatewayAttachmentIds, *e)
+				}
+			}
+		case "Filter":
+			v.Filters = []*Filter{}
+			for k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 5, 1000)
+		case "NextToken":
+			v.NextToken = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeTransitGatewayRouteTablesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TransitGatewayRouteTableIds":
+			v.TransitGatewayRouteTableIds = []string{}
+			for k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.TransitGatewayRouteTableIds = append(v.TransitGatewayRouteTableIds, *e)
+				}
+			}
+		case "Filter":
+			v.Filters = []*Filter{}
+			for k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 5, 1000)
+		case "NextToken":
+			v.NextToken = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeTransitGatewayVpcAttachmentsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TransitGatewayAttachmentIds":
+			v.TransitGatewayAttachmentIds = []string{}
+			for k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.TransitGatewayAttachmentIds = append(v.TransitGatewayAttachmentIds, *e)
+				}
+			}
+		case "Filter":
+			v.Filters = []*Filter{}
+			for k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 5, 1000)
+		case "NextToken":
+			v.NextToken = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeTransitGatewaysRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TransitGatewayIds":
+			v.TransitGatewayIds = []string{}
+			for k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.TransitGatewayIds = append(v.TransitGatewayIds, *e)
+				}
+			}
+		case "Filter":
+			v.Filters = []*Filter{}
+			for k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 5, 1000)
+		case "NextToken":
+			v.NextToken = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *DescribeVolumeAttributeRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -6657,6 +7042,27 @@ func (v *DisableSnapshotBlockPublicAccessRequest) DecodeQuery(d *query.Decoder, 
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *DisableTransitGatewayRouteTablePropagationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TransitGatewayRouteTableId":
+			v.TransitGatewayRouteTableId = d.String(k)
+		case "TransitGatewayAttachmentId":
+			v.TransitGatewayAttachmentId = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "TransitGatewayRouteTableAnnouncementId":
+			d.Refuse(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.TransitGatewayRouteTableId != nil, n, "TransitGatewayRouteTableId")
+	d.Require(v.TransitGatewayAttachmentId != nil, n, "TransitGatewayAttachmentId")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *DisableVgwRoutePropagationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -6753,6 +7159,25 @@ func (v *DisassociateSubnetCidrBlockRequest) DecodeQuery(d *query.Decoder, n *qu
 		}
 	}
 	d.Require(v.AssociationId != nil, n, "AssociationId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DisassociateTransitGatewayRouteTableRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TransitGatewayRouteTableId":
+			v.TransitGatewayRouteTableId = d.String(k)
+		case "TransitGatewayAttachmentId":
+			v.TransitGatewayAttachmentId = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.TransitGatewayRouteTableId != nil, n, "TransitGatewayRouteTableId")
+	d.Require(v.TransitGatewayAttachmentId != nil, n, "TransitGatewayAttachmentId")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -7123,6 +7548,27 @@ func (v *EnableSnapshotBlockPublicAccessRequest) DecodeQuery(d *query.Decoder, n
 		}
 	}
 	d.Require(v.State != nil, n, "State")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *EnableTransitGatewayRouteTablePropagationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TransitGatewayRouteTableId":
+			v.TransitGatewayRouteTableId = d.String(k)
+		case "TransitGatewayAttachmentId":
+			v.TransitGatewayAttachmentId = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "TransitGatewayRouteTableAnnouncementId":
+			d.Refuse(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.TransitGatewayRouteTableId != nil, n, "TransitGatewayRouteTableId")
+	d.Require(v.TransitGatewayAttachmentId != nil, n, "TransitGatewayAttachmentId")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -7891,6 +8337,118 @@ func (v *GetSubnetCidrReservationsRequest) DecodeQuery(d *query.Decoder, n *quer
 		}
 	}
 	d.Require(v.SubnetId != nil, n, "SubnetId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetTransitGatewayAttachmentPropagationsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TransitGatewayAttachmentId":
+			v.TransitGatewayAttachmentId = d.String(k)
+		case "Filter":
+			v.Filters = []*Filter{}
+			for k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 5, 1000)
+		case "NextToken":
+			v.NextToken = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.TransitGatewayAttachmentId != nil, n, "TransitGatewayAttachmentId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetTransitGatewayPrefixListReferencesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TransitGatewayRouteTableId":
+			v.TransitGatewayRouteTableId = d.String(k)
+		case "Filter":
+			v.Filters = []*Filter{}
+			for k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 5, 1000)
+		case "NextToken":
+			v.NextToken = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.TransitGatewayRouteTableId != nil, n, "TransitGatewayRouteTableId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetTransitGatewayRouteTableAssociationsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TransitGatewayRouteTableId":
+			v.TransitGatewayRouteTableId = d.String(k)
+		case "Filter":
+			v.Filters = []*Filter{}
+			for k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 5, 1000)
+		case "NextToken":
+			v.NextToken = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.TransitGatewayRouteTableId != nil, n, "TransitGatewayRouteTableId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetTransitGatewayRouteTablePropagationsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TransitGatewayRouteTableId":
+			v.TransitGatewayRouteTableId = d.String(k)
+		case "Filter":
+			v.Filters = []*Filter{}
+			for k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 5, 1000)
+		case "NextToken":
+			v.NextToken = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.TransitGatewayRouteTableId != nil, n, "TransitGatewayRouteTableId")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -10468,6 +11026,149 @@ func (v *ModifyTrafficMirrorSessionRequest) DecodeQuery(d *query.Decoder, n *que
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *ModifyTransitGatewayOptions) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AddTransitGatewayCidrBlocks":
+			v.AddTransitGatewayCidrBlocks = []string{}
+			for k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.AddTransitGatewayCidrBlocks = append(v.AddTransitGatewayCidrBlocks, *e)
+				}
+			}
+		case "RemoveTransitGatewayCidrBlocks":
+			v.RemoveTransitGatewayCidrBlocks = []string{}
+			for k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.RemoveTransitGatewayCidrBlocks = append(v.RemoveTransitGatewayCidrBlocks, *e)
+				}
+			}
+		case "VpnEcmpSupport":
+			v.VpnEcmpSupport = d.Enum(k, valuesVpnEcmpSupportValue)
+		case "DnsSupport":
+			v.DnsSupport = d.Enum(k, valuesDnsSupportValue)
+		case "SecurityGroupReferencingSupport":
+			v.SecurityGroupReferencingSupport = d.Enum(k, valuesSecurityGroupReferencingSupportValue)
+		case "AutoAcceptSharedAttachments":
+			v.AutoAcceptSharedAttachments = d.Enum(k, valuesAutoAcceptSharedAttachmentsValue)
+		case "DefaultRouteTableAssociation":
+			v.DefaultRouteTableAssociation = d.Enum(k, valuesDefaultRouteTableAssociationValue)
+		case "AssociationDefaultRouteTableId":
+			v.AssociationDefaultRouteTableId = d.String(k)
+		case "DefaultRouteTablePropagation":
+			v.DefaultRouteTablePropagation = d.Enum(k, valuesDefaultRouteTablePropagationValue)
+		case "PropagationDefaultRouteTableId":
+			v.PropagationDefaultRouteTableId = d.String(k)
+		case "AmazonSideAsn":
+			v.AmazonSideAsn = d.Int(k, 64)
+		case "EncryptionSupport":
+			d.Default(k, "disable")
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ModifyTransitGatewayPrefixListReferenceRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TransitGatewayRouteTableId":
+			v.TransitGatewayRouteTableId = d.String(k)
+		case "PrefixListId":
+			v.PrefixListId = d.String(k)
+		case "TransitGatewayAttachmentId":
+			v.TransitGatewayAttachmentId = d.String(k)
+		case "Blackhole":
+			v.Blackhole = d.Bool(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.TransitGatewayRouteTableId != nil, n, "TransitGatewayRouteTableId")
+	d.Require(v.PrefixListId != nil, n, "PrefixListId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ModifyTransitGatewayRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TransitGatewayId":
+			v.TransitGatewayId = d.String(k)
+		case "Description":
+			v.Description = d.Text(k)
+		case "Options":
+			if e := new(ModifyTransitGatewayOptions); d.Given(e, k) {
+				v.Options = e
+			}
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.TransitGatewayId != nil, n, "TransitGatewayId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ModifyTransitGatewayVpcAttachmentRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TransitGatewayAttachmentId":
+			v.TransitGatewayAttachmentId = d.String(k)
+		case "AddSubnetIds":
+			v.AddSubnetIds = []string{}
+			for k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.AddSubnetIds = append(v.AddSubnetIds, *e)
+				}
+			}
+		case "RemoveSubnetIds":
+			v.RemoveSubnetIds = []string{}
+			for k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.RemoveSubnetIds = append(v.RemoveSubnetIds, *e)
+				}
+			}
+		case "Options":
+			if e := new(ModifyTransitGatewayVpcAttachmentRequestOptions); d.Given(e, k) {
+				v.Options = e
+			}
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.TransitGatewayAttachmentId != nil, n, "TransitGatewayAttachmentId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ModifyTransitGatewayVpcAttachmentRequestOptions) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "DnsSupport":
+			v.DnsSupport = d.Enum(k, valuesDnsSupportValue)
+		case "SecurityGroupReferencingSupport":
+			v.SecurityGroupReferencingSupport = d.Enum(k, valuesSecurityGroupReferencingSupportValue)
+		case "Ipv6Support":
+			d.Default(k, "disable")
+		case "ApplianceModeSupport":
+			v.ApplianceModeSupport = d.Enum(k, valuesApplianceModeSupportValue)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *ModifyVolumeAttributeRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -10826,7 +11527,7 @@ func (v *ModifyVpnConnectionRequest) DecodeQuery(d *query.Decoder, n *query.Node
 		case "VpnConnectionId":
 			v.VpnConnectionId = d.String(k)
 		case "TransitGatewayId":
-			d.Refuse(k)
+			v.TransitGatewayId = d.String(k)
 		case "CustomerGatewayId":
 			v.CustomerGatewayId = d.String(k)
 		case "VpnGatewayId":
@@ -11706,6 +12407,29 @@ func (v *ReplaceRouteTableAssociationRequest) DecodeQuery(d *query.Decoder, n *q
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *ReplaceTransitGatewayRouteRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "DestinationCidrBlock":
+			v.DestinationCidrBlock = d.String(k)
+		case "TransitGatewayRouteTableId":
+			v.TransitGatewayRouteTableId = d.String(k)
+		case "TransitGatewayAttachmentId":
+			v.TransitGatewayAttachmentId = d.String(k)
+		case "Blackhole":
+			v.Blackhole = d.Bool(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.DestinationCidrBlock != nil, n, "DestinationCidrBlock")
+	d.Require(v.TransitGatewayRouteTableId != nil, n, "TransitGatewayRouteTableId")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *RequestFilterPortRange) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -12493,6 +13217,35 @@ func (v *RunInstancesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *SearchTransitGatewayRoutesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TransitGatewayRouteTableId":
+			v.TransitGatewayRouteTableId = d.String(k)
+		case "Filter":
+			v.Filters = []*Filter{}
+			for k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 5, 1000)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "NextToken":
+			v.NextToken = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.TransitGatewayRouteTableId != nil, n, "TransitGatewayRouteTableId")
+	d.Require(len(v.Filters) > 0, n, "Filter")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *SecondaryInterfacePrivateIpAddressSpecificationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -13180,6 +13933,40 @@ func (v *TrafficMirrorPortRangeRequest) DecodeQuery(d *query.Decoder, n *query.N
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *TransitGatewayRequestOptions) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AmazonSideAsn":
+			v.AmazonSideAsn = d.Int(k, 64)
+		case "AutoAcceptSharedAttachments":
+			v.AutoAcceptSharedAttachments = d.Enum(k, valuesAutoAcceptSharedAttachmentsValue)
+		case "DefaultRouteTableAssociation":
+			v.DefaultRouteTableAssociation = d.Enum(k, valuesDefaultRouteTableAssociationValue)
+		case "DefaultRouteTablePropagation":
+			v.DefaultRouteTablePropagation = d.Enum(k, valuesDefaultRouteTablePropagationValue)
+		case "VpnEcmpSupport":
+			v.VpnEcmpSupport = d.Enum(k, valuesVpnEcmpSupportValue)
+		case "DnsSupport":
+			v.DnsSupport = d.Enum(k, valuesDnsSupportValue)
+		case "SecurityGroupReferencingSupport":
+			v.SecurityGroupReferencingSupport = d.Enum(k, valuesSecurityGroupReferencingSupportValue)
+		case "MulticastSupport":
+			d.Default(k, "disable")
+		case "TransitGatewayCidrBlocks":
+			v.TransitGatewayCidrBlocks = []string{}
+			for k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.TransitGatewayCidrBlocks = append(v.TransitGatewayCidrBlocks, *e)
+				}
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *UnassignIpv6AddressesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -13565,9 +14352,13 @@ var valuesAllowedImagesSettingsEnabledState = []string{"enabled", "audit-mode"}
 
 var valuesAmdSevSnpSpecification = []string{"enabled", "disabled"}
 
+var valuesApplianceModeSupportValue = []string{"enable", "disable"}
+
 var valuesArchitectureType = []string{"i386", "x86_64", "arm64", "x86_64_mac", "arm64_mac"}
 
 var valuesArchitectureValues = []string{"i386", "x86_64", "arm64", "x86_64_mac", "arm64_mac"}
+
+var valuesAutoAcceptSharedAttachmentsValue = []string{"enable", "disable"}
 
 var valuesAutoPlacement = []string{"on", "off"}
 
@@ -13597,6 +14388,10 @@ var valuesDefaultInstanceMetadataEndpointState = []string{"disabled", "enabled",
 
 var valuesDefaultInstanceMetadataTagsState = []string{"disabled", "enabled", "no-preference"}
 
+var valuesDefaultRouteTableAssociationValue = []string{"enable", "disable"}
+
+var valuesDefaultRouteTablePropagationValue = []string{"enable", "disable"}
+
 var valuesDefaultTargetCapacityType = []string{"spot", "on-demand", "capacity-block", "reserved-capacity"}
 
 var valuesDestinationFileFormat = []string{"plain-text", "parquet"}
@@ -13604,6 +14399,8 @@ var valuesDestinationFileFormat = []string{"plain-text", "parquet"}
 var valuesDiskImageFormat = []string{"VMDK", "RAW", "VHD"}
 
 var valuesDnsRecordIpType = []string{"ipv4", "service-defined"}
+
+var valuesDnsSupportValue = []string{"enable", "disable"}
 
 var valuesDomainType = []string{"vpc", "standard"}
 
@@ -13717,6 +14514,8 @@ var valuesRuleAction = []string{"allow", "deny"}
 
 var valuesSecondaryInterfaceType = []string{"secondary"}
 
+var valuesSecurityGroupReferencingSupportValue = []string{"enable", "disable"}
+
 var valuesShutdownBehavior = []string{"stop", "terminate"}
 
 var valuesSnapshotAttributeName = []string{"productCodes", "createVolumePermission"}
@@ -13764,6 +14563,8 @@ var valuesVolumeType = []string{"standard", "io1", "io2", "gp2", "sc1", "st1", "
 var valuesVpcAttributeName = []string{"enableDnsSupport", "enableDnsHostnames", "enableNetworkAddressUsageMetrics"}
 
 var valuesVpcEndpointType = []string{"Interface", "Gateway"}
+
+var valuesVpnEcmpSupportValue = []string{"enable", "disable"}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AcceptVpcEndpointConnectionsRequest) AsksDryRun() (asked, has bool) {
@@ -13896,6 +14697,16 @@ func (v *AssociateSubnetCidrBlockRequest) AsksDryRun() (asked, has bool) { retur
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *AssociateSubnetCidrBlockRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *AssociateTransitGatewayRouteTableRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *AssociateTransitGatewayRouteTableRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AssociateVpcCidrBlockRequest) AsksDryRun() (asked, has bool) { return false, false }
@@ -14808,6 +15619,94 @@ func (v *CreateTrafficMirrorTargetRequest) RequestTags() (out []query.Tag) {
 }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *CreateTransitGatewayPrefixListReferenceRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateTransitGatewayPrefixListReferenceRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *CreateTransitGatewayRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateTransitGatewayRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// RequestTags implements wire.Tagging.
+func (v *CreateTransitGatewayRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *CreateTransitGatewayRouteRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateTransitGatewayRouteRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *CreateTransitGatewayRouteTableRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateTransitGatewayRouteTableRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// RequestTags implements wire.Tagging.
+func (v *CreateTransitGatewayRouteTableRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *CreateTransitGatewayVpcAttachmentRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateTransitGatewayVpcAttachmentRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// RequestTags implements wire.Tagging.
+func (v *CreateTransitGatewayVpcAttachmentRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateVolumeRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
@@ -15262,6 +16161,52 @@ func (v *DeleteTrafficMirrorTargetRequest) AsksDryRun() (asked, has bool) {
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *DeleteTrafficMirrorTargetRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteTransitGatewayPrefixListReferenceRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteTransitGatewayPrefixListReferenceRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteTransitGatewayRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteTransitGatewayRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteTransitGatewayRouteRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteTransitGatewayRouteRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteTransitGatewayRouteTableRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteTransitGatewayRouteTableRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteTransitGatewayVpcAttachmentRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteTransitGatewayVpcAttachmentRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteVolumeRequest) AsksDryRun() (asked, has bool) {
@@ -15972,6 +16917,44 @@ func (v *DescribeTrafficMirrorTargetsRequest) Idempotency() (token *string, has 
 }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeTransitGatewayAttachmentsRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeTransitGatewayAttachmentsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeTransitGatewayRouteTablesRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeTransitGatewayRouteTablesRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeTransitGatewayVpcAttachmentsRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeTransitGatewayVpcAttachmentsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeTransitGatewaysRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeTransitGatewaysRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeVolumeAttributeRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
@@ -16232,6 +17215,16 @@ func (v *DisableSnapshotBlockPublicAccessRequest) Idempotency() (token *string, 
 }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DisableTransitGatewayRouteTablePropagationRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DisableTransitGatewayRouteTablePropagationRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DisableVgwRoutePropagationRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
@@ -16280,6 +17273,16 @@ func (v *DisassociateSubnetCidrBlockRequest) AsksDryRun() (asked, has bool) { re
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *DisassociateSubnetCidrBlockRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DisassociateTransitGatewayRouteTableRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DisassociateTransitGatewayRouteTableRequest) Idempotency() (token *string, has bool) {
 	return nil, false
 }
 
@@ -16368,6 +17371,16 @@ func (v *EnableSnapshotBlockPublicAccessRequest) AsksDryRun() (asked, has bool) 
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *EnableSnapshotBlockPublicAccessRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *EnableTransitGatewayRouteTablePropagationRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *EnableTransitGatewayRouteTablePropagationRequest) Idempotency() (token *string, has bool) {
 	return nil, false
 }
 
@@ -16598,6 +17611,46 @@ func (v *GetSubnetCidrReservationsRequest) AsksDryRun() (asked, has bool) {
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *GetSubnetCidrReservationsRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetTransitGatewayAttachmentPropagationsRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetTransitGatewayAttachmentPropagationsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetTransitGatewayPrefixListReferencesRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetTransitGatewayPrefixListReferencesRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetTransitGatewayRouteTableAssociationsRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetTransitGatewayRouteTableAssociationsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetTransitGatewayRouteTablePropagationsRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetTransitGatewayRouteTablePropagationsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetVpnConnectionDeviceSampleConfigurationRequest) AsksDryRun() (asked, has bool) {
@@ -16968,6 +18021,34 @@ func (v *ModifyTrafficMirrorSessionRequest) Idempotency() (token *string, has bo
 }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ModifyTransitGatewayPrefixListReferenceRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyTransitGatewayPrefixListReferenceRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ModifyTransitGatewayRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyTransitGatewayRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ModifyTransitGatewayVpcAttachmentRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyTransitGatewayVpcAttachmentRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ModifyVolumeAttributeRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
@@ -17220,6 +18301,16 @@ func (v *ReplaceRouteTableAssociationRequest) Idempotency() (token *string, has 
 }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ReplaceTransitGatewayRouteRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ReplaceTransitGatewayRouteRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *RequestSpotFleetRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
@@ -17387,6 +18478,16 @@ func (v *RunInstancesRequest) RequestTags() (out []query.Tag) {
 		}
 	}
 	return out
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *SearchTransitGatewayRoutesRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *SearchTransitGatewayRoutesRequest) Idempotency() (token *string, has bool) {
+	return nil, false
 }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.

@@ -557,6 +557,19 @@ func (v *AssociateSubnetCidrBlockResult) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *AssociateTransitGatewayRouteTableResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.Association != nil {
+		b = append(b, "<association>"...)
+		b = v.Association.AppendXML(b)
+		b = append(b, "</association>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *AssociateVpcCidrBlockResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -2114,6 +2127,71 @@ func (v *CreateTrafficMirrorTargetResult) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *CreateTransitGatewayPrefixListReferenceResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.TransitGatewayPrefixListReference != nil {
+		b = append(b, "<transitGatewayPrefixListReference>"...)
+		b = v.TransitGatewayPrefixListReference.AppendXML(b)
+		b = append(b, "</transitGatewayPrefixListReference>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *CreateTransitGatewayResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.TransitGateway != nil {
+		b = append(b, "<transitGateway>"...)
+		b = v.TransitGateway.AppendXML(b)
+		b = append(b, "</transitGateway>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *CreateTransitGatewayRouteResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.Route != nil {
+		b = append(b, "<route>"...)
+		b = v.Route.AppendXML(b)
+		b = append(b, "</route>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *CreateTransitGatewayRouteTableResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.TransitGatewayRouteTable != nil {
+		b = append(b, "<transitGatewayRouteTable>"...)
+		b = v.TransitGatewayRouteTable.AppendXML(b)
+		b = append(b, "</transitGatewayRouteTable>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *CreateTransitGatewayVpcAttachmentResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.TransitGatewayVpcAttachment != nil {
+		b = append(b, "<transitGatewayVpcAttachment>"...)
+		b = v.TransitGatewayVpcAttachment.AppendXML(b)
+		b = append(b, "</transitGatewayVpcAttachment>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *CreateVolumePermission) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -2578,6 +2656,71 @@ func (v *DeleteTrafficMirrorTargetResult) AppendXML(b []byte) []byte {
 		return b
 	}
 	b = xmlenc.String(b, "<trafficMirrorTargetId>", v.TrafficMirrorTargetId)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DeleteTransitGatewayPrefixListReferenceResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.TransitGatewayPrefixListReference != nil {
+		b = append(b, "<transitGatewayPrefixListReference>"...)
+		b = v.TransitGatewayPrefixListReference.AppendXML(b)
+		b = append(b, "</transitGatewayPrefixListReference>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DeleteTransitGatewayResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.TransitGateway != nil {
+		b = append(b, "<transitGateway>"...)
+		b = v.TransitGateway.AppendXML(b)
+		b = append(b, "</transitGateway>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DeleteTransitGatewayRouteResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.Route != nil {
+		b = append(b, "<route>"...)
+		b = v.Route.AppendXML(b)
+		b = append(b, "</route>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DeleteTransitGatewayRouteTableResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.TransitGatewayRouteTable != nil {
+		b = append(b, "<transitGatewayRouteTable>"...)
+		b = v.TransitGatewayRouteTable.AppendXML(b)
+		b = append(b, "</transitGatewayRouteTable>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DeleteTransitGatewayVpcAttachmentResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.TransitGatewayVpcAttachment != nil {
+		b = append(b, "<transitGatewayVpcAttachment>"...)
+		b = v.TransitGatewayVpcAttachment.AppendXML(b)
+		b = append(b, "</transitGatewayVpcAttachment>"...)
+	}
 	return b
 }
 
@@ -4009,6 +4152,78 @@ func (v *DescribeTrafficMirrorTargetsResult) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *DescribeTransitGatewayAttachmentsResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.TransitGatewayAttachments != nil {
+		b = append(b, "<transitGatewayAttachments>"...)
+		for _, e := range v.TransitGatewayAttachments {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</transitGatewayAttachments>"...)
+	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DescribeTransitGatewayRouteTablesResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.TransitGatewayRouteTables != nil {
+		b = append(b, "<transitGatewayRouteTables>"...)
+		for _, e := range v.TransitGatewayRouteTables {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</transitGatewayRouteTables>"...)
+	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DescribeTransitGatewayVpcAttachmentsResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.TransitGatewayVpcAttachments != nil {
+		b = append(b, "<transitGatewayVpcAttachments>"...)
+		for _, e := range v.TransitGatewayVpcAttachments {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</transitGatewayVpcAttachments>"...)
+	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DescribeTransitGatewaysResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.TransitGateways != nil {
+		b = append(b, "<transitGatewaySet>"...)
+		for _, e := range v.TransitGateways {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</transitGatewaySet>"...)
+	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *DescribeVolumeAttributeResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -4568,6 +4783,19 @@ func (v *DisableSnapshotBlockPublicAccessResult) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *DisableTransitGatewayRouteTablePropagationResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.Propagation != nil {
+		b = append(b, "<propagation>"...)
+		b = v.Propagation.AppendXML(b)
+		b = append(b, "</propagation>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *DisassociateClientVpnTargetNetworkResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -4605,6 +4833,19 @@ func (v *DisassociateSubnetCidrBlockResult) AppendXML(b []byte) []byte {
 		b = append(b, "</ipv6CidrBlockAssociation>"...)
 	}
 	b = xmlenc.String(b, "<subnetId>", v.SubnetId)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DisassociateTransitGatewayRouteTableResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.Association != nil {
+		b = append(b, "<association>"...)
+		b = v.Association.AppendXML(b)
+		b = append(b, "</association>"...)
+	}
 	return b
 }
 
@@ -5129,11 +5370,34 @@ func (v *EnableSnapshotBlockPublicAccessResult) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *EnableTransitGatewayRouteTablePropagationResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.Propagation != nil {
+		b = append(b, "<propagation>"...)
+		b = v.Propagation.AppendXML(b)
+		b = append(b, "</propagation>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *EnclaveOptions) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
 	b = xmlenc.Bool(b, "<enabled>", v.Enabled)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *EncryptionSupport) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<encryptionState>", v.EncryptionState)
+	b = xmlenc.String(b, "<stateMessage>", v.StateMessage)
 	return b
 }
 
@@ -6156,6 +6420,78 @@ func (v *GetSubnetCidrReservationsResult) AppendXML(b []byte) []byte {
 			b = append(b, "</item>"...)
 		}
 		b = append(b, "</subnetIpv6CidrReservationSet>"...)
+	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *GetTransitGatewayAttachmentPropagationsResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.TransitGatewayAttachmentPropagations != nil {
+		b = append(b, "<transitGatewayAttachmentPropagations>"...)
+		for _, e := range v.TransitGatewayAttachmentPropagations {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</transitGatewayAttachmentPropagations>"...)
+	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *GetTransitGatewayPrefixListReferencesResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.TransitGatewayPrefixListReferences != nil {
+		b = append(b, "<transitGatewayPrefixListReferenceSet>"...)
+		for _, e := range v.TransitGatewayPrefixListReferences {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</transitGatewayPrefixListReferenceSet>"...)
+	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *GetTransitGatewayRouteTableAssociationsResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.Associations != nil {
+		b = append(b, "<associations>"...)
+		for _, e := range v.Associations {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</associations>"...)
+	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *GetTransitGatewayRouteTablePropagationsResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.TransitGatewayRouteTablePropagations != nil {
+		b = append(b, "<transitGatewayRouteTablePropagations>"...)
+		for _, e := range v.TransitGatewayRouteTablePropagations {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</transitGatewayRouteTablePropagations>"...)
 	}
 	b = xmlenc.String(b, "<nextToken>", v.NextToken)
 	return b
@@ -9449,6 +9785,45 @@ func (v *ModifyTrafficMirrorSessionResult) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *ModifyTransitGatewayPrefixListReferenceResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.TransitGatewayPrefixListReference != nil {
+		b = append(b, "<transitGatewayPrefixListReference>"...)
+		b = v.TransitGatewayPrefixListReference.AppendXML(b)
+		b = append(b, "</transitGatewayPrefixListReference>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ModifyTransitGatewayResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.TransitGateway != nil {
+		b = append(b, "<transitGateway>"...)
+		b = v.TransitGateway.AppendXML(b)
+		b = append(b, "</transitGateway>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ModifyTransitGatewayVpcAttachmentResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.TransitGatewayVpcAttachment != nil {
+		b = append(b, "<transitGatewayVpcAttachment>"...)
+		b = v.TransitGatewayVpcAttachment.AppendXML(b)
+		b = append(b, "</transitGatewayVpcAttachment>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *ModifyVolumeResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -10958,6 +11333,19 @@ func (v *ReplaceRouteTableAssociationResult) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *ReplaceTransitGatewayRouteResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.Route != nil {
+		b = append(b, "<route>"...)
+		b = v.Route.AppendXML(b)
+		b = append(b, "</route>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *RequestSpotFleetResponse) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -11633,6 +12021,25 @@ func (v *RunInstancesMonitoringEnabled) AppendXML(b []byte) []byte {
 		return b
 	}
 	b = xmlenc.Bool(b, "<enabled>", v.Enabled)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *SearchTransitGatewayRoutesResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.Routes != nil {
+		b = append(b, "<routeSet>"...)
+		for _, e := range v.Routes {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</routeSet>"...)
+	}
+	b = xmlenc.Bool(b, "<additionalRoutesAvailable>", v.AdditionalRoutesAvailable)
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
 	return b
 }
 
@@ -13022,6 +13429,98 @@ func (v *TrafficMirrorTarget) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *TransitGateway) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<transitGatewayId>", v.TransitGatewayId)
+	b = xmlenc.String(b, "<transitGatewayArn>", v.TransitGatewayArn)
+	b = xmlenc.String(b, "<state>", v.State)
+	b = xmlenc.String(b, "<ownerId>", v.OwnerId)
+	b = xmlenc.String(b, "<description>", v.Description)
+	b = xmlenc.Time(b, "<creationTime>", v.CreationTime)
+	if v.Options != nil {
+		b = append(b, "<options>"...)
+		b = v.Options.AppendXML(b)
+		b = append(b, "</options>"...)
+	}
+	if v.Tags != nil {
+		b = append(b, "<tagSet>"...)
+		for _, e := range v.Tags {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</tagSet>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *TransitGatewayAssociation) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<transitGatewayRouteTableId>", v.TransitGatewayRouteTableId)
+	b = xmlenc.String(b, "<transitGatewayAttachmentId>", v.TransitGatewayAttachmentId)
+	b = xmlenc.String(b, "<resourceId>", v.ResourceId)
+	b = xmlenc.String(b, "<resourceType>", v.ResourceType)
+	b = xmlenc.String(b, "<state>", v.State)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *TransitGatewayAttachment) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<transitGatewayAttachmentId>", v.TransitGatewayAttachmentId)
+	b = xmlenc.String(b, "<transitGatewayId>", v.TransitGatewayId)
+	b = xmlenc.String(b, "<transitGatewayOwnerId>", v.TransitGatewayOwnerId)
+	b = xmlenc.String(b, "<resourceOwnerId>", v.ResourceOwnerId)
+	b = xmlenc.String(b, "<resourceType>", v.ResourceType)
+	b = xmlenc.String(b, "<resourceId>", v.ResourceId)
+	b = xmlenc.String(b, "<state>", v.State)
+	if v.Association != nil {
+		b = append(b, "<association>"...)
+		b = v.Association.AppendXML(b)
+		b = append(b, "</association>"...)
+	}
+	b = xmlenc.Time(b, "<creationTime>", v.CreationTime)
+	if v.Tags != nil {
+		b = append(b, "<tagSet>"...)
+		for _, e := range v.Tags {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</tagSet>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *TransitGatewayAttachmentAssociation) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<transitGatewayRouteTableId>", v.TransitGatewayRouteTableId)
+	b = xmlenc.String(b, "<transitGatewayPolicyTableId>", v.TransitGatewayPolicyTableId)
+	b = xmlenc.String(b, "<state>", v.State)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *TransitGatewayAttachmentPropagation) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<transitGatewayRouteTableId>", v.TransitGatewayRouteTableId)
+	b = xmlenc.String(b, "<state>", v.State)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *TransitGatewayConfigurationDescribeEndpointStructure) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -13046,6 +13545,160 @@ func (v *TransitGatewayConfigurationDescribeEndpointStructure) AppendXML(b []byt
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *TransitGatewayOptions) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Int(b, "<amazonSideAsn>", v.AmazonSideAsn)
+	if v.TransitGatewayCidrBlocks != nil {
+		b = append(b, "<transitGatewayCidrBlocks>"...)
+		for _, e := range v.TransitGatewayCidrBlocks {
+			b = xmlenc.Text(b, "<item>", e)
+		}
+		b = append(b, "</transitGatewayCidrBlocks>"...)
+	}
+	b = xmlenc.String(b, "<autoAcceptSharedAttachments>", v.AutoAcceptSharedAttachments)
+	b = xmlenc.String(b, "<defaultRouteTableAssociation>", v.DefaultRouteTableAssociation)
+	b = xmlenc.String(b, "<associationDefaultRouteTableId>", v.AssociationDefaultRouteTableId)
+	b = xmlenc.String(b, "<defaultRouteTablePropagation>", v.DefaultRouteTablePropagation)
+	b = xmlenc.String(b, "<propagationDefaultRouteTableId>", v.PropagationDefaultRouteTableId)
+	b = xmlenc.String(b, "<vpnEcmpSupport>", v.VpnEcmpSupport)
+	b = xmlenc.String(b, "<dnsSupport>", v.DnsSupport)
+	b = xmlenc.String(b, "<securityGroupReferencingSupport>", v.SecurityGroupReferencingSupport)
+	b = xmlenc.String(b, "<multicastSupport>", v.MulticastSupport)
+	if v.EncryptionSupport != nil {
+		b = append(b, "<encryptionSupport>"...)
+		b = v.EncryptionSupport.AppendXML(b)
+		b = append(b, "</encryptionSupport>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *TransitGatewayPrefixListAttachment) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<transitGatewayAttachmentId>", v.TransitGatewayAttachmentId)
+	b = xmlenc.String(b, "<resourceType>", v.ResourceType)
+	b = xmlenc.String(b, "<resourceId>", v.ResourceId)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *TransitGatewayPrefixListReference) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<transitGatewayRouteTableId>", v.TransitGatewayRouteTableId)
+	b = xmlenc.String(b, "<prefixListId>", v.PrefixListId)
+	b = xmlenc.String(b, "<prefixListOwnerId>", v.PrefixListOwnerId)
+	b = xmlenc.String(b, "<state>", v.State)
+	b = xmlenc.Bool(b, "<blackhole>", v.Blackhole)
+	if v.TransitGatewayAttachment != nil {
+		b = append(b, "<transitGatewayAttachment>"...)
+		b = v.TransitGatewayAttachment.AppendXML(b)
+		b = append(b, "</transitGatewayAttachment>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *TransitGatewayPropagation) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<transitGatewayAttachmentId>", v.TransitGatewayAttachmentId)
+	b = xmlenc.String(b, "<resourceId>", v.ResourceId)
+	b = xmlenc.String(b, "<resourceType>", v.ResourceType)
+	b = xmlenc.String(b, "<transitGatewayRouteTableId>", v.TransitGatewayRouteTableId)
+	b = xmlenc.String(b, "<state>", v.State)
+	b = xmlenc.String(b, "<transitGatewayRouteTableAnnouncementId>", v.TransitGatewayRouteTableAnnouncementId)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *TransitGatewayRoute) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<destinationCidrBlock>", v.DestinationCidrBlock)
+	b = xmlenc.String(b, "<prefixListId>", v.PrefixListId)
+	b = xmlenc.String(b, "<transitGatewayRouteTableAnnouncementId>", v.TransitGatewayRouteTableAnnouncementId)
+	if v.TransitGatewayAttachments != nil {
+		b = append(b, "<transitGatewayAttachments>"...)
+		for _, e := range v.TransitGatewayAttachments {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</transitGatewayAttachments>"...)
+	}
+	b = xmlenc.String(b, "<type>", v.Type)
+	b = xmlenc.String(b, "<state>", v.State)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *TransitGatewayRouteAttachment) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<resourceId>", v.ResourceId)
+	b = xmlenc.String(b, "<transitGatewayAttachmentId>", v.TransitGatewayAttachmentId)
+	b = xmlenc.String(b, "<resourceType>", v.ResourceType)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *TransitGatewayRouteTable) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<transitGatewayRouteTableId>", v.TransitGatewayRouteTableId)
+	b = xmlenc.String(b, "<transitGatewayId>", v.TransitGatewayId)
+	b = xmlenc.String(b, "<state>", v.State)
+	b = xmlenc.Bool(b, "<defaultAssociationRouteTable>", v.DefaultAssociationRouteTable)
+	b = xmlenc.Bool(b, "<defaultPropagationRouteTable>", v.DefaultPropagationRouteTable)
+	b = xmlenc.Time(b, "<creationTime>", v.CreationTime)
+	if v.Tags != nil {
+		b = append(b, "<tagSet>"...)
+		for _, e := range v.Tags {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</tagSet>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *TransitGatewayRouteTableAssociation) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<transitGatewayAttachmentId>", v.TransitGatewayAttachmentId)
+	b = xmlenc.String(b, "<resourceId>", v.ResourceId)
+	b = xmlenc.String(b, "<resourceType>", v.ResourceType)
+	b = xmlenc.String(b, "<state>", v.State)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *TransitGatewayRouteTablePropagation) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<transitGatewayAttachmentId>", v.TransitGatewayAttachmentId)
+	b = xmlenc.String(b, "<resourceId>", v.ResourceId)
+	b = xmlenc.String(b, "<resourceType>", v.ResourceType)
+	b = xmlenc.String(b, "<state>", v.State)
+	b = xmlenc.String(b, "<transitGatewayRouteTableAnnouncementId>", v.TransitGatewayRouteTableAnnouncementId)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *TransitGatewayRouteTableRoute) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -13057,6 +13710,53 @@ func (v *TransitGatewayRouteTableRoute) AppendXML(b []byte) []byte {
 	b = xmlenc.String(b, "<attachmentId>", v.AttachmentId)
 	b = xmlenc.String(b, "<resourceId>", v.ResourceId)
 	b = xmlenc.String(b, "<resourceType>", v.ResourceType)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *TransitGatewayVpcAttachment) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<transitGatewayAttachmentId>", v.TransitGatewayAttachmentId)
+	b = xmlenc.String(b, "<transitGatewayId>", v.TransitGatewayId)
+	b = xmlenc.String(b, "<vpcId>", v.VpcId)
+	b = xmlenc.String(b, "<vpcOwnerId>", v.VpcOwnerId)
+	b = xmlenc.String(b, "<state>", v.State)
+	if v.SubnetIds != nil {
+		b = append(b, "<subnetIds>"...)
+		for _, e := range v.SubnetIds {
+			b = xmlenc.Text(b, "<item>", e)
+		}
+		b = append(b, "</subnetIds>"...)
+	}
+	b = xmlenc.Time(b, "<creationTime>", v.CreationTime)
+	if v.Options != nil {
+		b = append(b, "<options>"...)
+		b = v.Options.AppendXML(b)
+		b = append(b, "</options>"...)
+	}
+	if v.Tags != nil {
+		b = append(b, "<tagSet>"...)
+		for _, e := range v.Tags {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</tagSet>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *TransitGatewayVpcAttachmentOptions) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<dnsSupport>", v.DnsSupport)
+	b = xmlenc.String(b, "<securityGroupReferencingSupport>", v.SecurityGroupReferencingSupport)
+	b = xmlenc.String(b, "<ipv6Support>", v.Ipv6Support)
+	b = xmlenc.String(b, "<applianceModeSupport>", v.ApplianceModeSupport)
 	return b
 }
 

@@ -100,12 +100,8 @@ var Service = &protocol.Service{
 		"DescribeIpams":                                                   {Members: "DryRun Filter MaxResults NextToken IpamId", Names: "IpamId", NotFound: "InvalidIpamId.NotFound", Lists: "ipamSet"},
 		"DescribeNetworkInterfacePermissions":                             {Members: "NetworkInterfacePermissionId Filter NextToken MaxResults", Names: "NetworkInterfacePermissionId", NotFound: "InvalidPermissionID.NotFound", Lists: "networkInterfacePermissions"},
 		"DescribePublicIpv4Pools":                                         {Members: "PoolId NextToken MaxResults Filter", Names: "PoolId", NotFound: "InvalidPublicIpv4PoolID.NotFound", Lists: "publicIpv4PoolSet"},
-		"DescribeTransitGatewayAttachments":                               {Members: "TransitGatewayAttachmentIds Filter MaxResults NextToken DryRun", Names: "TransitGatewayAttachmentIds", NotFound: "InvalidTransitGatewayAttachmentID.NotFound", Lists: "transitGatewayAttachments"},
 		"DescribeTransitGatewayConnects":                                  {Members: "TransitGatewayAttachmentIds Filter MaxResults NextToken DryRun", Names: "TransitGatewayAttachmentIds", NotFound: "InvalidTransitGatewayAttachmentID.NotFound", Lists: "transitGatewayConnectSet"},
 		"DescribeTransitGatewayPeeringAttachments":                        {Members: "TransitGatewayAttachmentIds Filter MaxResults NextToken DryRun", Names: "TransitGatewayAttachmentIds", NotFound: "InvalidTransitGatewayAttachmentID.NotFound", Lists: "transitGatewayPeeringAttachments"},
-		"DescribeTransitGatewayVpcAttachments":                            {Members: "TransitGatewayAttachmentIds Filter MaxResults NextToken DryRun", Names: "TransitGatewayAttachmentIds", NotFound: "InvalidTransitGatewayAttachmentID.NotFound", Lists: "transitGatewayVpcAttachments"},
-		"DescribeTransitGatewayRouteTables":                               {Members: "TransitGatewayRouteTableIds Filter MaxResults NextToken DryRun", Names: "TransitGatewayRouteTableIds", NotFound: "InvalidRouteTableID.NotFound", Lists: "transitGatewayRouteTables"},
-		"DescribeTransitGateways":                                         {Members: "TransitGatewayIds Filter MaxResults NextToken DryRun", Names: "TransitGatewayIds", NotFound: "InvalidTransitGatewayID.NotFound", Lists: "transitGatewaySet"},
 		"DescribeVpcEndpointConnectionNotifications":                      {Members: "DryRun ConnectionNotificationId Filter MaxResults NextToken", Names: "ConnectionNotificationId", NotFound: "InvalidConnectionNotification", Lists: "connectionNotificationSet"},
 	},
 	Sensitive: map[string][]string{
@@ -662,6 +658,87 @@ func (*GetVpnConnectionDeviceTypesRequest) Operation() (*protocol.Service, strin
 }
 func (*GetVpnConnectionDeviceSampleConfigurationRequest) Operation() (*protocol.Service, string, *GetVpnConnectionDeviceSampleConfigurationResult) {
 	return Service, "GetVpnConnectionDeviceSampleConfiguration", new(GetVpnConnectionDeviceSampleConfigurationResult)
+}
+func (*CreateTransitGatewayRequest) Operation() (*protocol.Service, string, *CreateTransitGatewayResult) {
+	return Service, "CreateTransitGateway", new(CreateTransitGatewayResult)
+}
+func (*ModifyTransitGatewayRequest) Operation() (*protocol.Service, string, *ModifyTransitGatewayResult) {
+	return Service, "ModifyTransitGateway", new(ModifyTransitGatewayResult)
+}
+func (*DeleteTransitGatewayRequest) Operation() (*protocol.Service, string, *DeleteTransitGatewayResult) {
+	return Service, "DeleteTransitGateway", new(DeleteTransitGatewayResult)
+}
+func (*DescribeTransitGatewaysRequest) Operation() (*protocol.Service, string, *DescribeTransitGatewaysResult) {
+	return Service, "DescribeTransitGateways", new(DescribeTransitGatewaysResult)
+}
+func (*CreateTransitGatewayVpcAttachmentRequest) Operation() (*protocol.Service, string, *CreateTransitGatewayVpcAttachmentResult) {
+	return Service, "CreateTransitGatewayVpcAttachment", new(CreateTransitGatewayVpcAttachmentResult)
+}
+func (*ModifyTransitGatewayVpcAttachmentRequest) Operation() (*protocol.Service, string, *ModifyTransitGatewayVpcAttachmentResult) {
+	return Service, "ModifyTransitGatewayVpcAttachment", new(ModifyTransitGatewayVpcAttachmentResult)
+}
+func (*DeleteTransitGatewayVpcAttachmentRequest) Operation() (*protocol.Service, string, *DeleteTransitGatewayVpcAttachmentResult) {
+	return Service, "DeleteTransitGatewayVpcAttachment", new(DeleteTransitGatewayVpcAttachmentResult)
+}
+func (*DescribeTransitGatewayVpcAttachmentsRequest) Operation() (*protocol.Service, string, *DescribeTransitGatewayVpcAttachmentsResult) {
+	return Service, "DescribeTransitGatewayVpcAttachments", new(DescribeTransitGatewayVpcAttachmentsResult)
+}
+func (*DescribeTransitGatewayAttachmentsRequest) Operation() (*protocol.Service, string, *DescribeTransitGatewayAttachmentsResult) {
+	return Service, "DescribeTransitGatewayAttachments", new(DescribeTransitGatewayAttachmentsResult)
+}
+func (*CreateTransitGatewayRouteTableRequest) Operation() (*protocol.Service, string, *CreateTransitGatewayRouteTableResult) {
+	return Service, "CreateTransitGatewayRouteTable", new(CreateTransitGatewayRouteTableResult)
+}
+func (*DeleteTransitGatewayRouteTableRequest) Operation() (*protocol.Service, string, *DeleteTransitGatewayRouteTableResult) {
+	return Service, "DeleteTransitGatewayRouteTable", new(DeleteTransitGatewayRouteTableResult)
+}
+func (*DescribeTransitGatewayRouteTablesRequest) Operation() (*protocol.Service, string, *DescribeTransitGatewayRouteTablesResult) {
+	return Service, "DescribeTransitGatewayRouteTables", new(DescribeTransitGatewayRouteTablesResult)
+}
+func (*AssociateTransitGatewayRouteTableRequest) Operation() (*protocol.Service, string, *AssociateTransitGatewayRouteTableResult) {
+	return Service, "AssociateTransitGatewayRouteTable", new(AssociateTransitGatewayRouteTableResult)
+}
+func (*DisassociateTransitGatewayRouteTableRequest) Operation() (*protocol.Service, string, *DisassociateTransitGatewayRouteTableResult) {
+	return Service, "DisassociateTransitGatewayRouteTable", new(DisassociateTransitGatewayRouteTableResult)
+}
+func (*EnableTransitGatewayRouteTablePropagationRequest) Operation() (*protocol.Service, string, *EnableTransitGatewayRouteTablePropagationResult) {
+	return Service, "EnableTransitGatewayRouteTablePropagation", new(EnableTransitGatewayRouteTablePropagationResult)
+}
+func (*DisableTransitGatewayRouteTablePropagationRequest) Operation() (*protocol.Service, string, *DisableTransitGatewayRouteTablePropagationResult) {
+	return Service, "DisableTransitGatewayRouteTablePropagation", new(DisableTransitGatewayRouteTablePropagationResult)
+}
+func (*GetTransitGatewayRouteTableAssociationsRequest) Operation() (*protocol.Service, string, *GetTransitGatewayRouteTableAssociationsResult) {
+	return Service, "GetTransitGatewayRouteTableAssociations", new(GetTransitGatewayRouteTableAssociationsResult)
+}
+func (*GetTransitGatewayRouteTablePropagationsRequest) Operation() (*protocol.Service, string, *GetTransitGatewayRouteTablePropagationsResult) {
+	return Service, "GetTransitGatewayRouteTablePropagations", new(GetTransitGatewayRouteTablePropagationsResult)
+}
+func (*GetTransitGatewayAttachmentPropagationsRequest) Operation() (*protocol.Service, string, *GetTransitGatewayAttachmentPropagationsResult) {
+	return Service, "GetTransitGatewayAttachmentPropagations", new(GetTransitGatewayAttachmentPropagationsResult)
+}
+func (*CreateTransitGatewayRouteRequest) Operation() (*protocol.Service, string, *CreateTransitGatewayRouteResult) {
+	return Service, "CreateTransitGatewayRoute", new(CreateTransitGatewayRouteResult)
+}
+func (*ReplaceTransitGatewayRouteRequest) Operation() (*protocol.Service, string, *ReplaceTransitGatewayRouteResult) {
+	return Service, "ReplaceTransitGatewayRoute", new(ReplaceTransitGatewayRouteResult)
+}
+func (*DeleteTransitGatewayRouteRequest) Operation() (*protocol.Service, string, *DeleteTransitGatewayRouteResult) {
+	return Service, "DeleteTransitGatewayRoute", new(DeleteTransitGatewayRouteResult)
+}
+func (*SearchTransitGatewayRoutesRequest) Operation() (*protocol.Service, string, *SearchTransitGatewayRoutesResult) {
+	return Service, "SearchTransitGatewayRoutes", new(SearchTransitGatewayRoutesResult)
+}
+func (*CreateTransitGatewayPrefixListReferenceRequest) Operation() (*protocol.Service, string, *CreateTransitGatewayPrefixListReferenceResult) {
+	return Service, "CreateTransitGatewayPrefixListReference", new(CreateTransitGatewayPrefixListReferenceResult)
+}
+func (*ModifyTransitGatewayPrefixListReferenceRequest) Operation() (*protocol.Service, string, *ModifyTransitGatewayPrefixListReferenceResult) {
+	return Service, "ModifyTransitGatewayPrefixListReference", new(ModifyTransitGatewayPrefixListReferenceResult)
+}
+func (*DeleteTransitGatewayPrefixListReferenceRequest) Operation() (*protocol.Service, string, *DeleteTransitGatewayPrefixListReferenceResult) {
+	return Service, "DeleteTransitGatewayPrefixListReference", new(DeleteTransitGatewayPrefixListReferenceResult)
+}
+func (*GetTransitGatewayPrefixListReferencesRequest) Operation() (*protocol.Service, string, *GetTransitGatewayPrefixListReferencesResult) {
+	return Service, "GetTransitGatewayPrefixListReferences", new(GetTransitGatewayPrefixListReferencesResult)
 }
 func (*EnableVgwRoutePropagationRequest) Operation() (*protocol.Service, string, *EnableVgwRoutePropagationResult) {
 	return Service, "EnableVgwRoutePropagation", new(EnableVgwRoutePropagationResult)
@@ -2157,6 +2234,33 @@ var Generated = []string{
 	"DeleteVpnConnectionRoute",
 	"GetVpnConnectionDeviceTypes",
 	"GetVpnConnectionDeviceSampleConfiguration",
+	"CreateTransitGateway",
+	"ModifyTransitGateway",
+	"DeleteTransitGateway",
+	"DescribeTransitGateways",
+	"CreateTransitGatewayVpcAttachment",
+	"ModifyTransitGatewayVpcAttachment",
+	"DeleteTransitGatewayVpcAttachment",
+	"DescribeTransitGatewayVpcAttachments",
+	"DescribeTransitGatewayAttachments",
+	"CreateTransitGatewayRouteTable",
+	"DeleteTransitGatewayRouteTable",
+	"DescribeTransitGatewayRouteTables",
+	"AssociateTransitGatewayRouteTable",
+	"DisassociateTransitGatewayRouteTable",
+	"EnableTransitGatewayRouteTablePropagation",
+	"DisableTransitGatewayRouteTablePropagation",
+	"GetTransitGatewayRouteTableAssociations",
+	"GetTransitGatewayRouteTablePropagations",
+	"GetTransitGatewayAttachmentPropagations",
+	"CreateTransitGatewayRoute",
+	"ReplaceTransitGatewayRoute",
+	"DeleteTransitGatewayRoute",
+	"SearchTransitGatewayRoutes",
+	"CreateTransitGatewayPrefixListReference",
+	"ModifyTransitGatewayPrefixListReference",
+	"DeleteTransitGatewayPrefixListReference",
+	"GetTransitGatewayPrefixListReferences",
 	"EnableVgwRoutePropagation",
 	"DisableVgwRoutePropagation",
 	"CreateCustomerGateway",
@@ -2508,6 +2612,33 @@ var Minimal = map[string]string{
 	"DeleteVpnConnectionRoute":                       "DestinationCidrBlock=x&VpnConnectionId=x",
 	"GetVpnConnectionDeviceTypes":                    "",
 	"GetVpnConnectionDeviceSampleConfiguration":      "VpnConnectionDeviceTypeId=x&VpnConnectionId=x",
+	"CreateTransitGateway":                           "",
+	"ModifyTransitGateway":                           "TransitGatewayId=x",
+	"DeleteTransitGateway":                           "TransitGatewayId=x",
+	"DescribeTransitGateways":                        "",
+	"CreateTransitGatewayVpcAttachment":              "SubnetIds.1=x&TransitGatewayId=x&VpcId=x",
+	"ModifyTransitGatewayVpcAttachment":              "TransitGatewayAttachmentId=x",
+	"DeleteTransitGatewayVpcAttachment":              "TransitGatewayAttachmentId=x",
+	"DescribeTransitGatewayVpcAttachments":           "",
+	"DescribeTransitGatewayAttachments":              "",
+	"CreateTransitGatewayRouteTable":                 "TransitGatewayId=x",
+	"DeleteTransitGatewayRouteTable":                 "TransitGatewayRouteTableId=x",
+	"DescribeTransitGatewayRouteTables":              "",
+	"AssociateTransitGatewayRouteTable":              "TransitGatewayAttachmentId=x&TransitGatewayRouteTableId=x",
+	"DisassociateTransitGatewayRouteTable":           "TransitGatewayAttachmentId=x&TransitGatewayRouteTableId=x",
+	"EnableTransitGatewayRouteTablePropagation":      "TransitGatewayAttachmentId=x&TransitGatewayRouteTableId=x",
+	"DisableTransitGatewayRouteTablePropagation":     "TransitGatewayAttachmentId=x&TransitGatewayRouteTableId=x",
+	"GetTransitGatewayRouteTableAssociations":        "TransitGatewayRouteTableId=x",
+	"GetTransitGatewayRouteTablePropagations":        "TransitGatewayRouteTableId=x",
+	"GetTransitGatewayAttachmentPropagations":        "TransitGatewayAttachmentId=x",
+	"CreateTransitGatewayRoute":                      "DestinationCidrBlock=x&TransitGatewayRouteTableId=x",
+	"ReplaceTransitGatewayRoute":                     "DestinationCidrBlock=x&TransitGatewayRouteTableId=x",
+	"DeleteTransitGatewayRoute":                      "DestinationCidrBlock=x&TransitGatewayRouteTableId=x",
+	"SearchTransitGatewayRoutes":                     "Filter.1.Name=x&TransitGatewayRouteTableId=x",
+	"CreateTransitGatewayPrefixListReference":        "PrefixListId=x&TransitGatewayRouteTableId=x",
+	"ModifyTransitGatewayPrefixListReference":        "PrefixListId=x&TransitGatewayRouteTableId=x",
+	"DeleteTransitGatewayPrefixListReference":        "PrefixListId=x&TransitGatewayRouteTableId=x",
+	"GetTransitGatewayPrefixListReferences":          "TransitGatewayRouteTableId=x",
 	"EnableVgwRoutePropagation":                      "GatewayId=x&RouteTableId=x",
 	"DisableVgwRoutePropagation":                     "GatewayId=x&RouteTableId=x",
 	"CreateCustomerGateway":                          "Type=ipsec.1",

@@ -383,6 +383,18 @@ type AssociateSubnetCidrBlockResult struct {
 	SubnetId                 *string                         `xml:"subnetId"`
 }
 
+// AssociateTransitGatewayRouteTableRequest is the structure of that name in the model.
+type AssociateTransitGatewayRouteTableRequest struct {
+	TransitGatewayRouteTableId *string
+	TransitGatewayAttachmentId *string
+	DryRun                     *bool
+}
+
+// AssociateTransitGatewayRouteTableResult is the structure of that name in the model.
+type AssociateTransitGatewayRouteTableResult struct {
+	Association *TransitGatewayAssociation `xml:"association"`
+}
+
 // AssociateVpcCidrBlockRequest is the structure of that name in the model.
 type AssociateVpcCidrBlockRequest struct {
 	CidrBlock                       *string
@@ -1745,6 +1757,81 @@ type CreateTrafficMirrorTargetResult struct {
 	ClientToken         *string              `xml:"clientToken"`
 }
 
+// CreateTransitGatewayPrefixListReferenceRequest is the structure of that name in the model.
+type CreateTransitGatewayPrefixListReferenceRequest struct {
+	TransitGatewayRouteTableId *string
+	PrefixListId               *string
+	TransitGatewayAttachmentId *string
+	Blackhole                  *bool
+	DryRun                     *bool
+}
+
+// CreateTransitGatewayPrefixListReferenceResult is the structure of that name in the model.
+type CreateTransitGatewayPrefixListReferenceResult struct {
+	TransitGatewayPrefixListReference *TransitGatewayPrefixListReference `xml:"transitGatewayPrefixListReference"`
+}
+
+// CreateTransitGatewayRequest is the structure of that name in the model.
+type CreateTransitGatewayRequest struct {
+	Description       *string
+	Options           *TransitGatewayRequestOptions
+	TagSpecifications []*TagSpecification `wire:"TagSpecification"`
+	DryRun            *bool
+}
+
+// CreateTransitGatewayResult is the structure of that name in the model.
+type CreateTransitGatewayResult struct {
+	TransitGateway *TransitGateway `xml:"transitGateway"`
+}
+
+// CreateTransitGatewayRouteRequest is the structure of that name in the model.
+type CreateTransitGatewayRouteRequest struct {
+	DestinationCidrBlock       *string
+	TransitGatewayRouteTableId *string
+	TransitGatewayAttachmentId *string
+	Blackhole                  *bool
+	DryRun                     *bool
+}
+
+// CreateTransitGatewayRouteResult is the structure of that name in the model.
+type CreateTransitGatewayRouteResult struct {
+	Route *TransitGatewayRoute `xml:"route"`
+}
+
+// CreateTransitGatewayRouteTableRequest is the structure of that name in the model.
+type CreateTransitGatewayRouteTableRequest struct {
+	TransitGatewayId  *string
+	TagSpecifications []*TagSpecification
+	DryRun            *bool
+}
+
+// CreateTransitGatewayRouteTableResult is the structure of that name in the model.
+type CreateTransitGatewayRouteTableResult struct {
+	TransitGatewayRouteTable *TransitGatewayRouteTable `xml:"transitGatewayRouteTable"`
+}
+
+// CreateTransitGatewayVpcAttachmentRequest is the structure of that name in the model.
+type CreateTransitGatewayVpcAttachmentRequest struct {
+	TransitGatewayId  *string
+	VpcId             *string
+	SubnetIds         []string
+	Options           *CreateTransitGatewayVpcAttachmentRequestOptions
+	TagSpecifications []*TagSpecification
+	DryRun            *bool
+}
+
+// CreateTransitGatewayVpcAttachmentRequestOptions is the structure of that name in the model.
+type CreateTransitGatewayVpcAttachmentRequestOptions struct {
+	DnsSupport                      *string
+	SecurityGroupReferencingSupport *string
+	ApplianceModeSupport            *string
+}
+
+// CreateTransitGatewayVpcAttachmentResult is the structure of that name in the model.
+type CreateTransitGatewayVpcAttachmentResult struct {
+	TransitGatewayVpcAttachment *TransitGatewayVpcAttachment `xml:"transitGatewayVpcAttachment"`
+}
+
 // CreateVolumePermission is the structure of that name in the model.
 type CreateVolumePermission struct {
 	UserId *string `xml:"userId"`
@@ -1872,6 +1959,7 @@ type CreateVpnConnectionRequest struct {
 	CustomerGatewayId *string
 	Type              *string
 	VpnGatewayId      *string
+	TransitGatewayId  *string
 	TagSpecifications []*TagSpecification `wire:"TagSpecification"`
 	DryRun            *bool
 	Options           *VpnConnectionOptionsSpecification
@@ -2279,6 +2367,63 @@ type DeleteTrafficMirrorTargetRequest struct {
 // DeleteTrafficMirrorTargetResult is the structure of that name in the model.
 type DeleteTrafficMirrorTargetResult struct {
 	TrafficMirrorTargetId *string `xml:"trafficMirrorTargetId"`
+}
+
+// DeleteTransitGatewayPrefixListReferenceRequest is the structure of that name in the model.
+type DeleteTransitGatewayPrefixListReferenceRequest struct {
+	TransitGatewayRouteTableId *string
+	PrefixListId               *string
+	DryRun                     *bool
+}
+
+// DeleteTransitGatewayPrefixListReferenceResult is the structure of that name in the model.
+type DeleteTransitGatewayPrefixListReferenceResult struct {
+	TransitGatewayPrefixListReference *TransitGatewayPrefixListReference `xml:"transitGatewayPrefixListReference"`
+}
+
+// DeleteTransitGatewayRequest is the structure of that name in the model.
+type DeleteTransitGatewayRequest struct {
+	TransitGatewayId *string
+	DryRun           *bool
+}
+
+// DeleteTransitGatewayResult is the structure of that name in the model.
+type DeleteTransitGatewayResult struct {
+	TransitGateway *TransitGateway `xml:"transitGateway"`
+}
+
+// DeleteTransitGatewayRouteRequest is the structure of that name in the model.
+type DeleteTransitGatewayRouteRequest struct {
+	TransitGatewayRouteTableId *string
+	DestinationCidrBlock       *string
+	DryRun                     *bool
+}
+
+// DeleteTransitGatewayRouteResult is the structure of that name in the model.
+type DeleteTransitGatewayRouteResult struct {
+	Route *TransitGatewayRoute `xml:"route"`
+}
+
+// DeleteTransitGatewayRouteTableRequest is the structure of that name in the model.
+type DeleteTransitGatewayRouteTableRequest struct {
+	TransitGatewayRouteTableId *string
+	DryRun                     *bool
+}
+
+// DeleteTransitGatewayRouteTableResult is the structure of that name in the model.
+type DeleteTransitGatewayRouteTableResult struct {
+	TransitGatewayRouteTable *TransitGatewayRouteTable `xml:"transitGatewayRouteTable"`
+}
+
+// DeleteTransitGatewayVpcAttachmentRequest is the structure of that name in the model.
+type DeleteTransitGatewayVpcAttachmentRequest struct {
+	TransitGatewayAttachmentId *string
+	DryRun                     *bool
+}
+
+// DeleteTransitGatewayVpcAttachmentResult is the structure of that name in the model.
+type DeleteTransitGatewayVpcAttachmentResult struct {
+	TransitGatewayVpcAttachment *TransitGatewayVpcAttachment `xml:"transitGatewayVpcAttachment"`
 }
 
 // DeleteVolumeRequest is the structure of that name in the model.
@@ -3490,6 +3635,66 @@ type DescribeTrafficMirrorTargetsResult struct {
 	NextToken            *string                `xml:"nextToken"`
 }
 
+// DescribeTransitGatewayAttachmentsRequest is the structure of that name in the model.
+type DescribeTransitGatewayAttachmentsRequest struct {
+	TransitGatewayAttachmentIds []string
+	Filters                     []*Filter `wire:"Filter"`
+	MaxResults                  *int64
+	NextToken                   *string
+	DryRun                      *bool
+}
+
+// DescribeTransitGatewayAttachmentsResult is the structure of that name in the model.
+type DescribeTransitGatewayAttachmentsResult struct {
+	TransitGatewayAttachments []*TransitGatewayAttachment `xml:"transitGatewayAttachments>item"`
+	NextToken                 *string                     `xml:"nextToken"`
+}
+
+// DescribeTransitGatewayRouteTablesRequest is the structure of that name in the model.
+type DescribeTransitGatewayRouteTablesRequest struct {
+	TransitGatewayRouteTableIds []string
+	Filters                     []*Filter `wire:"Filter"`
+	MaxResults                  *int64
+	NextToken                   *string
+	DryRun                      *bool
+}
+
+// DescribeTransitGatewayRouteTablesResult is the structure of that name in the model.
+type DescribeTransitGatewayRouteTablesResult struct {
+	TransitGatewayRouteTables []*TransitGatewayRouteTable `xml:"transitGatewayRouteTables>item"`
+	NextToken                 *string                     `xml:"nextToken"`
+}
+
+// DescribeTransitGatewayVpcAttachmentsRequest is the structure of that name in the model.
+type DescribeTransitGatewayVpcAttachmentsRequest struct {
+	TransitGatewayAttachmentIds []string
+	Filters                     []*Filter `wire:"Filter"`
+	MaxResults                  *int64
+	NextToken                   *string
+	DryRun                      *bool
+}
+
+// DescribeTransitGatewayVpcAttachmentsResult is the structure of that name in the model.
+type DescribeTransitGatewayVpcAttachmentsResult struct {
+	TransitGatewayVpcAttachments []*TransitGatewayVpcAttachment `xml:"transitGatewayVpcAttachments>item"`
+	NextToken                    *string                        `xml:"nextToken"`
+}
+
+// DescribeTransitGatewaysRequest is the structure of that name in the model.
+type DescribeTransitGatewaysRequest struct {
+	TransitGatewayIds []string
+	Filters           []*Filter `wire:"Filter"`
+	MaxResults        *int64
+	NextToken         *string
+	DryRun            *bool
+}
+
+// DescribeTransitGatewaysResult is the structure of that name in the model.
+type DescribeTransitGatewaysResult struct {
+	TransitGateways []*TransitGateway `xml:"transitGatewaySet>item"`
+	NextToken       *string           `xml:"nextToken"`
+}
+
 // DescribeVolumeAttributeRequest is the structure of that name in the model.
 type DescribeVolumeAttributeRequest struct {
 	Attribute *string
@@ -3932,6 +4137,18 @@ type DisableSnapshotBlockPublicAccessResult struct {
 	State *string `xml:"state"`
 }
 
+// DisableTransitGatewayRouteTablePropagationRequest is the structure of that name in the model.
+type DisableTransitGatewayRouteTablePropagationRequest struct {
+	TransitGatewayRouteTableId *string
+	TransitGatewayAttachmentId *string
+	DryRun                     *bool
+}
+
+// DisableTransitGatewayRouteTablePropagationResult is the structure of that name in the model.
+type DisableTransitGatewayRouteTablePropagationResult struct {
+	Propagation *TransitGatewayPropagation `xml:"propagation"`
+}
+
 // DisableVgwRoutePropagationRequest is the structure of that name in the model.
 type DisableVgwRoutePropagationRequest struct {
 	GatewayId    *string
@@ -3984,6 +4201,18 @@ type DisassociateSubnetCidrBlockRequest struct {
 type DisassociateSubnetCidrBlockResult struct {
 	Ipv6CidrBlockAssociation *SubnetIpv6CidrBlockAssociation `xml:"ipv6CidrBlockAssociation"`
 	SubnetId                 *string                         `xml:"subnetId"`
+}
+
+// DisassociateTransitGatewayRouteTableRequest is the structure of that name in the model.
+type DisassociateTransitGatewayRouteTableRequest struct {
+	TransitGatewayRouteTableId *string
+	TransitGatewayAttachmentId *string
+	DryRun                     *bool
+}
+
+// DisassociateTransitGatewayRouteTableResult is the structure of that name in the model.
+type DisassociateTransitGatewayRouteTableResult struct {
+	Association *TransitGatewayAssociation `xml:"association"`
 }
 
 // DisassociateVpcCidrBlockRequest is the structure of that name in the model.
@@ -4360,6 +4589,18 @@ type EnableSnapshotBlockPublicAccessResult struct {
 	State *string `xml:"state"`
 }
 
+// EnableTransitGatewayRouteTablePropagationRequest is the structure of that name in the model.
+type EnableTransitGatewayRouteTablePropagationRequest struct {
+	TransitGatewayRouteTableId *string
+	TransitGatewayAttachmentId *string
+	DryRun                     *bool
+}
+
+// EnableTransitGatewayRouteTablePropagationResult is the structure of that name in the model.
+type EnableTransitGatewayRouteTablePropagationResult struct {
+	Propagation *TransitGatewayPropagation `xml:"propagation"`
+}
+
 // EnableVgwRoutePropagationRequest is the structure of that name in the model.
 type EnableVgwRoutePropagationRequest struct {
 	GatewayId    *string
@@ -4381,6 +4622,12 @@ type EnclaveOptions struct {
 // EnclaveOptionsRequest is the structure of that name in the model.
 type EnclaveOptionsRequest struct {
 	Enabled *bool
+}
+
+// EncryptionSupport is the structure of that name in the model.
+type EncryptionSupport struct {
+	EncryptionState *string `xml:"encryptionState"`
+	StateMessage    *string `xml:"stateMessage"`
 }
 
 // Explanation is the structure of that name in the model.
@@ -5010,6 +5257,66 @@ type GetSubnetCidrReservationsResult struct {
 	SubnetIpv4CidrReservations []*SubnetCidrReservation `xml:"subnetIpv4CidrReservationSet>item"`
 	SubnetIpv6CidrReservations []*SubnetCidrReservation `xml:"subnetIpv6CidrReservationSet>item"`
 	NextToken                  *string                  `xml:"nextToken"`
+}
+
+// GetTransitGatewayAttachmentPropagationsRequest is the structure of that name in the model.
+type GetTransitGatewayAttachmentPropagationsRequest struct {
+	TransitGatewayAttachmentId *string
+	Filters                    []*Filter `wire:"Filter"`
+	MaxResults                 *int64
+	NextToken                  *string
+	DryRun                     *bool
+}
+
+// GetTransitGatewayAttachmentPropagationsResult is the structure of that name in the model.
+type GetTransitGatewayAttachmentPropagationsResult struct {
+	TransitGatewayAttachmentPropagations []*TransitGatewayAttachmentPropagation `xml:"transitGatewayAttachmentPropagations>item"`
+	NextToken                            *string                                `xml:"nextToken"`
+}
+
+// GetTransitGatewayPrefixListReferencesRequest is the structure of that name in the model.
+type GetTransitGatewayPrefixListReferencesRequest struct {
+	TransitGatewayRouteTableId *string
+	Filters                    []*Filter `wire:"Filter"`
+	MaxResults                 *int64
+	NextToken                  *string
+	DryRun                     *bool
+}
+
+// GetTransitGatewayPrefixListReferencesResult is the structure of that name in the model.
+type GetTransitGatewayPrefixListReferencesResult struct {
+	TransitGatewayPrefixListReferences []*TransitGatewayPrefixListReference `xml:"transitGatewayPrefixListReferenceSet>item"`
+	NextToken                          *string                              `xml:"nextToken"`
+}
+
+// GetTransitGatewayRouteTableAssociationsRequest is the structure of that name in the model.
+type GetTransitGatewayRouteTableAssociationsRequest struct {
+	TransitGatewayRouteTableId *string
+	Filters                    []*Filter `wire:"Filter"`
+	MaxResults                 *int64
+	NextToken                  *string
+	DryRun                     *bool
+}
+
+// GetTransitGatewayRouteTableAssociationsResult is the structure of that name in the model.
+type GetTransitGatewayRouteTableAssociationsResult struct {
+	Associations []*TransitGatewayRouteTableAssociation `xml:"associations>item"`
+	NextToken    *string                                `xml:"nextToken"`
+}
+
+// GetTransitGatewayRouteTablePropagationsRequest is the structure of that name in the model.
+type GetTransitGatewayRouteTablePropagationsRequest struct {
+	TransitGatewayRouteTableId *string
+	Filters                    []*Filter `wire:"Filter"`
+	MaxResults                 *int64
+	NextToken                  *string
+	DryRun                     *bool
+}
+
+// GetTransitGatewayRouteTablePropagationsResult is the structure of that name in the model.
+type GetTransitGatewayRouteTablePropagationsResult struct {
+	TransitGatewayRouteTablePropagations []*TransitGatewayRouteTablePropagation `xml:"transitGatewayRouteTablePropagations>item"`
+	NextToken                            *string                                `xml:"nextToken"`
 }
 
 // GetVpnConnectionDeviceSampleConfigurationRequest is the structure of that name in the model.
@@ -7120,6 +7427,69 @@ type ModifyTrafficMirrorSessionResult struct {
 	TrafficMirrorSession *TrafficMirrorSession `xml:"trafficMirrorSession"`
 }
 
+// ModifyTransitGatewayOptions is the structure of that name in the model.
+type ModifyTransitGatewayOptions struct {
+	AddTransitGatewayCidrBlocks     []string
+	RemoveTransitGatewayCidrBlocks  []string
+	VpnEcmpSupport                  *string
+	DnsSupport                      *string
+	SecurityGroupReferencingSupport *string
+	AutoAcceptSharedAttachments     *string
+	DefaultRouteTableAssociation    *string
+	AssociationDefaultRouteTableId  *string
+	DefaultRouteTablePropagation    *string
+	PropagationDefaultRouteTableId  *string
+	AmazonSideAsn                   *int64
+}
+
+// ModifyTransitGatewayPrefixListReferenceRequest is the structure of that name in the model.
+type ModifyTransitGatewayPrefixListReferenceRequest struct {
+	TransitGatewayRouteTableId *string
+	PrefixListId               *string
+	TransitGatewayAttachmentId *string
+	Blackhole                  *bool
+	DryRun                     *bool
+}
+
+// ModifyTransitGatewayPrefixListReferenceResult is the structure of that name in the model.
+type ModifyTransitGatewayPrefixListReferenceResult struct {
+	TransitGatewayPrefixListReference *TransitGatewayPrefixListReference `xml:"transitGatewayPrefixListReference"`
+}
+
+// ModifyTransitGatewayRequest is the structure of that name in the model.
+type ModifyTransitGatewayRequest struct {
+	TransitGatewayId *string
+	Description      *string
+	Options          *ModifyTransitGatewayOptions
+	DryRun           *bool
+}
+
+// ModifyTransitGatewayResult is the structure of that name in the model.
+type ModifyTransitGatewayResult struct {
+	TransitGateway *TransitGateway `xml:"transitGateway"`
+}
+
+// ModifyTransitGatewayVpcAttachmentRequest is the structure of that name in the model.
+type ModifyTransitGatewayVpcAttachmentRequest struct {
+	TransitGatewayAttachmentId *string
+	AddSubnetIds               []string
+	RemoveSubnetIds            []string
+	Options                    *ModifyTransitGatewayVpcAttachmentRequestOptions
+	DryRun                     *bool
+}
+
+// ModifyTransitGatewayVpcAttachmentRequestOptions is the structure of that name in the model.
+type ModifyTransitGatewayVpcAttachmentRequestOptions struct {
+	DnsSupport                      *string
+	SecurityGroupReferencingSupport *string
+	ApplianceModeSupport            *string
+}
+
+// ModifyTransitGatewayVpcAttachmentResult is the structure of that name in the model.
+type ModifyTransitGatewayVpcAttachmentResult struct {
+	TransitGatewayVpcAttachment *TransitGatewayVpcAttachment `xml:"transitGatewayVpcAttachment"`
+}
+
 // ModifyVolumeAttributeRequest is the structure of that name in the model.
 type ModifyVolumeAttributeRequest struct {
 	AutoEnableIO *AttributeBooleanValue
@@ -7271,6 +7641,7 @@ type ModifyVpnConnectionOptionsResult struct {
 // ModifyVpnConnectionRequest is the structure of that name in the model.
 type ModifyVpnConnectionRequest struct {
 	VpnConnectionId   *string
+	TransitGatewayId  *string
 	CustomerGatewayId *string
 	VpnGatewayId      *string
 	DryRun            *bool
@@ -8165,6 +8536,20 @@ type ReplaceRouteTableAssociationResult struct {
 	AssociationState *RouteTableAssociationState `xml:"associationState"`
 }
 
+// ReplaceTransitGatewayRouteRequest is the structure of that name in the model.
+type ReplaceTransitGatewayRouteRequest struct {
+	DestinationCidrBlock       *string
+	TransitGatewayRouteTableId *string
+	TransitGatewayAttachmentId *string
+	Blackhole                  *bool
+	DryRun                     *bool
+}
+
+// ReplaceTransitGatewayRouteResult is the structure of that name in the model.
+type ReplaceTransitGatewayRouteResult struct {
+	Route *TransitGatewayRoute `xml:"route"`
+}
+
 // RequestFilterPortRange is the structure of that name in the model.
 type RequestFilterPortRange struct {
 	FromPort *int64
@@ -8677,6 +9062,22 @@ type RunInstancesRequest struct {
 	NetworkInterfaces                 []*InstanceNetworkInterfaceSpecification `wire:"NetworkInterface"`
 	IamInstanceProfile                *IamInstanceProfileSpecification
 	EbsOptimized                      *bool
+}
+
+// SearchTransitGatewayRoutesRequest is the structure of that name in the model.
+type SearchTransitGatewayRoutesRequest struct {
+	TransitGatewayRouteTableId *string
+	Filters                    []*Filter `wire:"Filter"`
+	MaxResults                 *int64
+	DryRun                     *bool
+	NextToken                  *string
+}
+
+// SearchTransitGatewayRoutesResult is the structure of that name in the model.
+type SearchTransitGatewayRoutesResult struct {
+	Routes                    []*TransitGatewayRoute `xml:"routeSet>item"`
+	AdditionalRoutesAvailable *bool                  `xml:"additionalRoutesAvailable"`
+	NextToken                 *string                `xml:"nextToken"`
 }
 
 // SecondaryInterfacePrivateIpAddressSpecification is the structure of that name in the model.
@@ -9420,12 +9821,160 @@ type TrafficMirrorTarget struct {
 	GatewayLoadBalancerEndpointId *string `xml:"gatewayLoadBalancerEndpointId"`
 }
 
+// TransitGateway is the structure of that name in the model.
+type TransitGateway struct {
+	TransitGatewayId  *string                `xml:"transitGatewayId"`
+	TransitGatewayArn *string                `xml:"transitGatewayArn"`
+	State             *string                `xml:"state"`
+	OwnerId           *string                `xml:"ownerId"`
+	Description       *string                `xml:"description"`
+	CreationTime      *time.Time             `xml:"creationTime"`
+	Options           *TransitGatewayOptions `xml:"options"`
+	Tags              []*Tag                 `xml:"tagSet>item"`
+}
+
+// TransitGatewayAssociation is the structure of that name in the model.
+type TransitGatewayAssociation struct {
+	TransitGatewayRouteTableId *string `xml:"transitGatewayRouteTableId"`
+	TransitGatewayAttachmentId *string `xml:"transitGatewayAttachmentId"`
+	ResourceId                 *string `xml:"resourceId"`
+	ResourceType               *string `xml:"resourceType"`
+	State                      *string `xml:"state"`
+}
+
+// TransitGatewayAttachment is the structure of that name in the model.
+type TransitGatewayAttachment struct {
+	TransitGatewayAttachmentId *string                              `xml:"transitGatewayAttachmentId"`
+	TransitGatewayId           *string                              `xml:"transitGatewayId"`
+	TransitGatewayOwnerId      *string                              `xml:"transitGatewayOwnerId"`
+	ResourceOwnerId            *string                              `xml:"resourceOwnerId"`
+	ResourceType               *string                              `xml:"resourceType"`
+	ResourceId                 *string                              `xml:"resourceId"`
+	State                      *string                              `xml:"state"`
+	Association                *TransitGatewayAttachmentAssociation `xml:"association"`
+	CreationTime               *time.Time                           `xml:"creationTime"`
+	Tags                       []*Tag                               `xml:"tagSet>item"`
+}
+
+// TransitGatewayAttachmentAssociation is the structure of that name in the model.
+type TransitGatewayAttachmentAssociation struct {
+	TransitGatewayRouteTableId  *string `xml:"transitGatewayRouteTableId"`
+	TransitGatewayPolicyTableId *string `xml:"transitGatewayPolicyTableId"`
+	State                       *string `xml:"state"`
+}
+
+// TransitGatewayAttachmentPropagation is the structure of that name in the model.
+type TransitGatewayAttachmentPropagation struct {
+	TransitGatewayRouteTableId *string `xml:"transitGatewayRouteTableId"`
+	State                      *string `xml:"state"`
+}
+
 // TransitGatewayConfigurationDescribeEndpointStructure is the structure of that name in the model.
 type TransitGatewayConfigurationDescribeEndpointStructure struct {
 	TransitGatewayId           *string  `xml:"transitGatewayId"`
 	TransitGatewayAttachmentId *string  `xml:"transitGatewayAttachmentId"`
 	AvailabilityZones          []string `xml:"availabilityZoneSet>item"`
 	AvailabilityZoneIds        []string `xml:"availabilityZoneIdSet>item"`
+}
+
+// TransitGatewayOptions is the structure of that name in the model.
+type TransitGatewayOptions struct {
+	AmazonSideAsn                   *int64             `xml:"amazonSideAsn"`
+	TransitGatewayCidrBlocks        []string           `xml:"transitGatewayCidrBlocks>item"`
+	AutoAcceptSharedAttachments     *string            `xml:"autoAcceptSharedAttachments"`
+	DefaultRouteTableAssociation    *string            `xml:"defaultRouteTableAssociation"`
+	AssociationDefaultRouteTableId  *string            `xml:"associationDefaultRouteTableId"`
+	DefaultRouteTablePropagation    *string            `xml:"defaultRouteTablePropagation"`
+	PropagationDefaultRouteTableId  *string            `xml:"propagationDefaultRouteTableId"`
+	VpnEcmpSupport                  *string            `xml:"vpnEcmpSupport"`
+	DnsSupport                      *string            `xml:"dnsSupport"`
+	SecurityGroupReferencingSupport *string            `xml:"securityGroupReferencingSupport"`
+	MulticastSupport                *string            `xml:"multicastSupport"`
+	EncryptionSupport               *EncryptionSupport `xml:"encryptionSupport"`
+}
+
+// TransitGatewayPrefixListAttachment is the structure of that name in the model.
+type TransitGatewayPrefixListAttachment struct {
+	TransitGatewayAttachmentId *string `xml:"transitGatewayAttachmentId"`
+	ResourceType               *string `xml:"resourceType"`
+	ResourceId                 *string `xml:"resourceId"`
+}
+
+// TransitGatewayPrefixListReference is the structure of that name in the model.
+type TransitGatewayPrefixListReference struct {
+	TransitGatewayRouteTableId *string                             `xml:"transitGatewayRouteTableId"`
+	PrefixListId               *string                             `xml:"prefixListId"`
+	PrefixListOwnerId          *string                             `xml:"prefixListOwnerId"`
+	State                      *string                             `xml:"state"`
+	Blackhole                  *bool                               `xml:"blackhole"`
+	TransitGatewayAttachment   *TransitGatewayPrefixListAttachment `xml:"transitGatewayAttachment"`
+}
+
+// TransitGatewayPropagation is the structure of that name in the model.
+type TransitGatewayPropagation struct {
+	TransitGatewayAttachmentId             *string `xml:"transitGatewayAttachmentId"`
+	ResourceId                             *string `xml:"resourceId"`
+	ResourceType                           *string `xml:"resourceType"`
+	TransitGatewayRouteTableId             *string `xml:"transitGatewayRouteTableId"`
+	State                                  *string `xml:"state"`
+	TransitGatewayRouteTableAnnouncementId *string `xml:"transitGatewayRouteTableAnnouncementId"`
+}
+
+// TransitGatewayRequestOptions is the structure of that name in the model.
+type TransitGatewayRequestOptions struct {
+	AmazonSideAsn                   *int64
+	AutoAcceptSharedAttachments     *string
+	DefaultRouteTableAssociation    *string
+	DefaultRouteTablePropagation    *string
+	VpnEcmpSupport                  *string
+	DnsSupport                      *string
+	SecurityGroupReferencingSupport *string
+	TransitGatewayCidrBlocks        []string
+}
+
+// TransitGatewayRoute is the structure of that name in the model.
+type TransitGatewayRoute struct {
+	DestinationCidrBlock                   *string                          `xml:"destinationCidrBlock"`
+	PrefixListId                           *string                          `xml:"prefixListId"`
+	TransitGatewayRouteTableAnnouncementId *string                          `xml:"transitGatewayRouteTableAnnouncementId"`
+	TransitGatewayAttachments              []*TransitGatewayRouteAttachment `xml:"transitGatewayAttachments>item"`
+	Type                                   *string                          `xml:"type"`
+	State                                  *string                          `xml:"state"`
+}
+
+// TransitGatewayRouteAttachment is the structure of that name in the model.
+type TransitGatewayRouteAttachment struct {
+	ResourceId                 *string `xml:"resourceId"`
+	TransitGatewayAttachmentId *string `xml:"transitGatewayAttachmentId"`
+	ResourceType               *string `xml:"resourceType"`
+}
+
+// TransitGatewayRouteTable is the structure of that name in the model.
+type TransitGatewayRouteTable struct {
+	TransitGatewayRouteTableId   *string    `xml:"transitGatewayRouteTableId"`
+	TransitGatewayId             *string    `xml:"transitGatewayId"`
+	State                        *string    `xml:"state"`
+	DefaultAssociationRouteTable *bool      `xml:"defaultAssociationRouteTable"`
+	DefaultPropagationRouteTable *bool      `xml:"defaultPropagationRouteTable"`
+	CreationTime                 *time.Time `xml:"creationTime"`
+	Tags                         []*Tag     `xml:"tagSet>item"`
+}
+
+// TransitGatewayRouteTableAssociation is the structure of that name in the model.
+type TransitGatewayRouteTableAssociation struct {
+	TransitGatewayAttachmentId *string `xml:"transitGatewayAttachmentId"`
+	ResourceId                 *string `xml:"resourceId"`
+	ResourceType               *string `xml:"resourceType"`
+	State                      *string `xml:"state"`
+}
+
+// TransitGatewayRouteTablePropagation is the structure of that name in the model.
+type TransitGatewayRouteTablePropagation struct {
+	TransitGatewayAttachmentId             *string `xml:"transitGatewayAttachmentId"`
+	ResourceId                             *string `xml:"resourceId"`
+	ResourceType                           *string `xml:"resourceType"`
+	State                                  *string `xml:"state"`
+	TransitGatewayRouteTableAnnouncementId *string `xml:"transitGatewayRouteTableAnnouncementId"`
 }
 
 // TransitGatewayRouteTableRoute is the structure of that name in the model.
@@ -9437,6 +9986,27 @@ type TransitGatewayRouteTableRoute struct {
 	AttachmentId    *string `xml:"attachmentId"`
 	ResourceId      *string `xml:"resourceId"`
 	ResourceType    *string `xml:"resourceType"`
+}
+
+// TransitGatewayVpcAttachment is the structure of that name in the model.
+type TransitGatewayVpcAttachment struct {
+	TransitGatewayAttachmentId *string                             `xml:"transitGatewayAttachmentId"`
+	TransitGatewayId           *string                             `xml:"transitGatewayId"`
+	VpcId                      *string                             `xml:"vpcId"`
+	VpcOwnerId                 *string                             `xml:"vpcOwnerId"`
+	State                      *string                             `xml:"state"`
+	SubnetIds                  []string                            `xml:"subnetIds>item"`
+	CreationTime               *time.Time                          `xml:"creationTime"`
+	Options                    *TransitGatewayVpcAttachmentOptions `xml:"options"`
+	Tags                       []*Tag                              `xml:"tagSet>item"`
+}
+
+// TransitGatewayVpcAttachmentOptions is the structure of that name in the model.
+type TransitGatewayVpcAttachmentOptions struct {
+	DnsSupport                      *string `xml:"dnsSupport"`
+	SecurityGroupReferencingSupport *string `xml:"securityGroupReferencingSupport"`
+	Ipv6Support                     *string `xml:"ipv6Support"`
+	ApplianceModeSupport            *string `xml:"applianceModeSupport"`
 }
 
 // TunnelOption is the structure of that name in the model.

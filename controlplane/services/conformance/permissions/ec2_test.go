@@ -108,6 +108,11 @@ func ec2Rows(w *world) {
 					{Outside: netip.MustParseAddr("100.127.0.201"), Inside: netip.MustParsePrefix("169.254.10.0/30")},
 				},
 			}),
+			store.TransitGateways.Put(tx, &model.TransitGateway{ID: id(ids.TransitGateway, "TransitGatewayId"), Owned: own, Tags: tags}),
+			store.TransitAttachments.Put(tx, &model.TransitAttachment{ID: id(ids.TransitAttachment, "TransitGatewayAttachmentId"), Owned: own, Tags: tags}),
+			store.TransitTables.Put(tx, &model.TransitTable{
+				ID: id(ids.TransitTable, "TransitGatewayRouteTableId", "AssociationDefaultRouteTableId"), Owned: own, Tags: tags,
+			}),
 			store.PublicAccessExclusions.Put(tx, &model.PublicAccessExclusion{ID: id(ids.PublicExclusion, "ExclusionId"), Owned: own, Tags: tags}),
 			store.EgressOnlyGateways.Put(tx, &model.EgressOnlyGateway{ID: id("eigw", "EgressOnlyInternetGatewayId"), Owned: own, Tags: tags}),
 			store.DHCPOptions.Put(tx, &model.DHCPOptions{ID: id("dopt", "DhcpOptionsId"), Owned: own, Tags: tags}),

@@ -17,6 +17,7 @@ var Providers = []*provider.Provider{
 	vpc, vpcBlock, subnet, subnetBlock, peering, endpoint, flowLog,
 	internetGateway, gatewayAttachment, egressOnlyGateway, natGateway,
 	vpnGateway, customerGateway, vpnConnection, vpnConnectionRoute, routePropagation,
+	transitGateway, transitAttachment, transitVPCAttachment, transitTable, transitRoute, transitAssociation, transitPropagation,
 	routeTable, route, routeTableAssociation, networkACL, networkACLEntry, networkACLAssociation,
 	securityGroup, ingress.provider(), egress.provider(),
 	address, addressAssociation, networkInterface, interfaceAttachment,

@@ -20,7 +20,7 @@ var route = &provider.Provider{
 	Type: "AWS::EC2::Route",
 	Create: provider.Op{
 		Action: "ec2:CreateRoute",
-		Skips:  []string{"CarrierGatewayId", "CoreNetworkArn", "LocalGatewayId", "TransitGatewayId", "VpcEndpointId"},
+		Skips:  []string{"CarrierGatewayId", "CoreNetworkArn", "LocalGatewayId", "VpcEndpointId"},
 		Edit: func(r *provider.Resource, request Map) {
 			if id := request.Text("GatewayId"); strings.HasPrefix(id, "igw-") {
 				awaitGateway(r, "internet-gateway-id", id)
@@ -41,7 +41,8 @@ var route = &provider.Provider{
 	Delete: provider.Op{Action: "ec2:DeleteRoute", Edit: nameRoute},
 	Settings: []provider.Setting{{
 		Properties: []string{
-			"GatewayId", "EgressOnlyInternetGatewayId", "InstanceId", "NatGatewayId", "NetworkInterfaceId", "VpcPeeringConnectionId",
+			"GatewayId", "EgressOnlyInternetGatewayId", "InstanceId", "NatGatewayId", "NetworkInterfaceId", "TransitGatewayId",
+			"VpcPeeringConnectionId",
 		},
 		Set: provider.Op{Action: "ec2:ReplaceRoute", Edit: nameRoute},
 	}},

@@ -74,7 +74,7 @@ var vpnConnection = &provider.Provider{
 		}
 	},
 	Settings: []provider.Setting{
-		{Properties: []string{"VpnGatewayId", "CustomerGatewayId"}, Set: provider.Op{Action: "ec2:ModifyVpnConnection"}},
+		{Properties: []string{"VpnGatewayId", "TransitGatewayId", "CustomerGatewayId"}, Set: provider.Op{Action: "ec2:ModifyVpnConnection"}},
 		provider.SetBy(setTunnelOptions, tunnelOptions),
 	},
 	Delete: provider.Op{Action: "ec2:DeleteVpnConnection"},

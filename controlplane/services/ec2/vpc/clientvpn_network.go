@@ -2,13 +2,10 @@ package vpc
 
 import (
 	"errors"
-	"iter"
 	"net/netip"
 	"slices"
-	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
-	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/clientvpn"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
@@ -127,15 +124,6 @@ func (a *API) applyClientVPNGroups(c *action.Call, in *gen.ApplySecurityGroupsTo
 		return nil, err
 	}
 	return &gen.ApplySecurityGroupsToClientVpnTargetNetworkResult{SecurityGroupIds: e.Groups}, a.putClientVPN(c, e)
-}
-
-// partListing lists the parts of one endpoint, such as its routes.
-func partListing[R any](name, endpoint string, rows []R, key func(R) string, fields resource.Fields[R]) *resource.Listing[R] {
-	sorted := slices.SortedFunc(slices.Values(rows), func(a, b R) int { return strings.Compare(key(a), key(b)) })
-	return &resource.Listing[R]{
-		Action: store.Key(name, endpoint), ID: key, Limits: clientVPNPages, Filters: wire.FilterTable[R]{Fields: fields},
-		Rows: func(*action.Call) iter.Seq[R] { return slices.Values(sorted) },
-	}
 }
 
 var targetNetworkFilters = resource.Fields[*model.NetworkNode]{

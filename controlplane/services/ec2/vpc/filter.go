@@ -1,10 +1,15 @@
 package vpc
 
 import (
+	"iter"
 	"maps"
 	"slices"
+	"strings"
 
+	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/state/store"
 )
 
 // FilterNames returns the filter names of each Describe action, by the action's name in boto3. The client tests use it
@@ -40,4 +45,13 @@ func namesOf[R any](t wire.FilterTable[R]) []string {
 		names = append(names, "tag:Name", "tag-key", "tag-value")
 	}
 	return names
+}
+
+// partListing lists the parts of one resource, such as the routes of a Client VPN endpoint. parent is that resource's ID.
+func partListing[R any](name, parent string, rows []R, key func(R) string, fields resource.Fields[R]) *resource.Listing[R] {
+	sorted := slices.SortedFunc(slices.Values(rows), func(a, b R) int { return strings.Compare(key(a), key(b)) })
+	return &resource.Listing[R]{
+		Action: store.Key(name, parent), ID: key, Limits: wire.PageLimits{Min: 5, Max: 1000}, Filters: wire.FilterTable[R]{Fields: fields},
+		Rows: func(*action.Call) iter.Seq[R] { return slices.Values(sorted) },
+	}
 }

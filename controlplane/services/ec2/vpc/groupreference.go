@@ -7,6 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/routerbox"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -20,7 +21,7 @@ func (a *API) registerGroupReferences(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "GetSecurityGroupsForVpc", Resource: "vpc"}, a.getSecurityGroupsForVpc)
 }
 
-// describeSecurityGroupReferences lists the peered VPCs whose rules reference the caller's groups.
+// describeSecurityGroupReferences lists the other VPCs whose rules reference the caller's groups.
 func (a *API) describeSecurityGroupReferences(c *action.Call, in *gen.DescribeSecurityGroupReferencesRequest) (*gen.DescribeSecurityGroupReferencesResult, error) {
 	out := &gen.DescribeSecurityGroupReferencesResult{SecurityGroupReferenceSet: []*gen.SecurityGroupReference{}}
 	groups, err := groupListing.ByIDs(c, in.GroupId)
@@ -39,6 +40,9 @@ func (a *API) describeSecurityGroupReferences(c *action.Call, in *gen.DescribeSe
 			if p := peeringBetween(c, g.Row.VPC, in.VPC); p != nil {
 				ref.VpcPeeringConnectionId = &p.ID
 			}
+			if gateways := routerbox.GatewaysSharingGroups(c, in.VPC, g.Row.VPC); len(gateways) > 0 {
+				ref.TransitGatewayId = &gateways[0]
+			}
 			out.SecurityGroupReferenceSet = append(out.SecurityGroupReferenceSet, ref)
 		}
 	}
@@ -48,13 +52,13 @@ func (a *API) describeSecurityGroupReferences(c *action.Call, in *gen.DescribeSe
 	return out, nil
 }
 
-// stale reports whether a rule references a deleted group, or a group in a VPC that is no longer peered.
+// stale reports whether a rule references a deleted group, or a group in a VPC that is no longer connected.
 func stale(r store.Reader, g *model.SecurityGroup, rule *model.SecurityRule) bool {
 	if rule.SourceVPC == "" {
 		return false
 	}
-	p := peeringBetween(r, g.VPC, rule.SourceVPC)
-	return p == nil || p.State != model.PeeringActive || store.SecurityGroups.Get(r, rule.Source) == nil
+	connected := isPeered(r, g.VPC, rule.SourceVPC) || (!rule.Egress && sharesGroups(r, g.VPC, rule.SourceVPC))
+	return !connected || store.SecurityGroups.Get(r, rule.Source) == nil
 }
 
 func staleRules(r store.Reader, g *model.SecurityGroup, egress bool) []*gen.StaleIpPermission {

@@ -204,8 +204,9 @@ func arnOf(o model.Owned, id string) *string {
 		ids.InsightsResult: "network-insights-analysis", ids.SecurityGroup: "security-group", ids.NetworkACL: "network-acl", ids.RouteTable: "route-table",
 		ids.NATGateway: "natgateway", ids.Peering: "vpc-peering-connection", ids.Subnet: "subnet", ids.VPC: "vpc", ids.VPNGateway: "vpn-gateway",
 		ids.EgressOnly: "egress-only-internet-gateway", ids.VPNConnection: "vpn-connection",
+		ids.TransitAttachment: transitAttachments.Name, ids.TransitTable: transitTables.Name,
 	}
-	prefix, _, _ := strings.Cut(id, "-")
+	prefix, _, _ := strings.CutLast(id, "-")
 	return new(o.ARNOf("ec2", types[prefix]+"/"+id))
 }
 

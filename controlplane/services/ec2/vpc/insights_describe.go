@@ -53,6 +53,9 @@ func toComponent(r store.Reader, o model.Owned, number int, h model.Hop) *gen.Pa
 	if i := store.Interfaces.Get(r, h.ID); h.Kind == model.HopInterface && i != nil && i.Instance != "" {
 		out.AttachedTo = component(r, o, i.Instance)
 	}
+	if h.Kind == model.HopTransitTable {
+		out.RouteTableRoute, out.TransitGatewayRouteTableRoute = nil, toAnalysisTransitRoute(h.Route)
+	}
 	switch h.Kind {
 	case model.HopInterface, model.HopInternet, model.HopEgressOnly, model.HopNAT:
 		out.OutboundHeader = toAnalysisHeader(h.Header)
@@ -133,12 +136,26 @@ func toAnalysisRoute(x model.Route) *gen.AnalysisRouteTableRoute {
 		out.NatGatewayId = &x.Target
 	case ids.Peering:
 		out.VpcPeeringConnectionId = &x.Target
+	case ids.TransitGateway:
+		out.TransitGatewayId = &x.Target
 	case ids.EgressOnly:
 		out.EgressOnlyInternetGatewayId = &x.Target
 	case ids.Interface:
 		out.NetworkInterfaceId = &x.Target
 	default:
 		out.GatewayId = &x.Target
+	}
+	return out
+}
+
+func toAnalysisTransitRoute(x model.Route) *gen.TransitGatewayRouteTableRoute {
+	if !x.Destination.IsValid() {
+		return nil
+	}
+
+	out := &gen.TransitGatewayRouteTableRoute{DestinationCidr: prefixText(x.Destination), State: new("blackhole")}
+	if kind, _, found := strings.Cut(x.Target, "-"); found {
+		out.State, out.ResourceId, out.ResourceType = new("active"), &x.Target, &kind
 	}
 	return out
 }
@@ -168,6 +185,11 @@ func toObstacle(r store.Reader, o model.Owned, x model.Obstacle) *gen.Explanatio
 		out.VpnGateway = out.Component
 	case model.HopVPN:
 		out.VpnConnection = out.Component
+	case model.HopTransitAttachment:
+		out.TransitGatewayAttachment = out.Component
+	case model.HopTransitTable:
+		out.TransitGatewayRouteTable = out.Component
+		out.RouteTableRoute, out.TransitGatewayRouteTableRoute = nil, toAnalysisTransitRoute(h.Route)
 	case model.HopNAT:
 		out.NatGateway = out.Component
 	case model.HopPeering:

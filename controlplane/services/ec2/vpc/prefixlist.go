@@ -334,6 +334,11 @@ func prefixListUsers(c *action.Call, id string) iter.Seq[*gen.PrefixListAssociat
 			owners[t.ID] = t.Account
 		}
 	}
+	for t := range store.TransitTablesByAccount.All(c, c.Account) {
+		if slices.ContainsFunc(t.Routes, func(x model.TransitRoute) bool { return x.PrefixList == id }) {
+			owners[t.ID] = t.Account
+		}
+	}
 	return slices.Values(kit.Map(slices.Sorted(maps.Keys(owners)), func(id string) *gen.PrefixListAssociation {
 		return &gen.PrefixListAssociation{ResourceId: &id, ResourceOwner: new(owners[id])}
 	}))

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/compute/routerbox"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -18,7 +19,7 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-const routePartial = "no NAT64; no transit, local or carrier gateways; no endpoints"
+const routePartial = "no NAT64; no local or carrier gateways; no endpoints"
 
 func (a *API) registerRoutes(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "CreateRoute", Resource: "route-table", Mutates: true, Partial: routePartial}, a.createRoute)
@@ -132,12 +133,12 @@ func (q routeRequest) check() error {
 	target, n := q.one()
 	switch {
 	case n == 0:
-		return apierr.New("MissingParameter", "The request must contain exactly one of: gatewayId, natGatewayId, networkInterfaceId, vpcPeeringConnectionId, instanceId, egressOnlyInternetGatewayId")
+		return apierr.New("MissingParameter", "The request must contain exactly one of: gatewayId, natGatewayId, networkInterfaceId, vpcPeeringConnectionId, instanceId, egressOnlyInternetGatewayId, transitGatewayId")
 	case n > 1:
 		return apierr.New("InvalidParameterCombination", "The request must contain exactly one route target")
 	}
 	switch target.parameter {
-	case "transitGatewayId", "localGatewayId", "carrierGatewayId", "vpcEndpointId", "coreNetworkArn":
+	case "localGatewayId", "carrierGatewayId", "vpcEndpointId", "coreNetworkArn":
 		return apierr.New("Unsupported", "The requested configuration is currently not supported: routes with %s.", target.parameter)
 	}
 	return checkTargetFamily(q.to, target)
@@ -213,6 +214,9 @@ func (a *API) resolveRoute(c *action.Call, t *model.RouteTable, q routeRequest) 
 	if r.Target, err = resolveTarget(c, t, named); err != nil {
 		return r, err
 	}
+	if named.parameter == "transitGatewayId" && (r.IPv6Only() || isIPv6List(c, r.PrefixList)) {
+		return r, errTransitIPv6
+	}
 	if i := store.Interfaces.Get(c, r.Target); i.IPv6Only() && !r.IPv6Only() && !isIPv6List(c, r.PrefixList) {
 		return r, NoIPv4Block("An IPv4 route to "+i.ID, i.Subnet)
 	}
@@ -285,12 +289,19 @@ func resolveTarget(c *action.Call, t *model.RouteTable, named routeTarget) (stri
 		return id, nil
 	case "egressOnlyInternetGatewayId":
 		return id, checkEgressOnlyTarget(c, t, id)
+	case "transitGatewayId":
+		return id, checkTransitTarget(c, t, id)
 	case "networkInterfaceId":
 		i, err := resource.Interfaces.Require(c, id)
-		if err == nil && i.VPC != t.VPC {
-			err = differentNetworks(table, "interface "+id)
+		switch {
+		case err != nil:
+			return "", err
+		case i.VPC != t.VPC:
+			return "", differentNetworks(table, "interface "+id)
+		case i.Kind == model.KindTransit:
+			return "", apierr.New("InvalidParameterValue", "The interface %s belongs to a transit gateway. Use transitGatewayId instead.", id)
 		}
-		return id, err
+		return id, nil
 	}
 	eni, err := soleInterface(c, id)
 	if err != nil {
@@ -397,6 +408,8 @@ func toRoute(r store.Reader, t *model.RouteTable, x model.Route) *gen.Route {
 		out.NatGatewayId = &x.Target
 	case ids.Peering:
 		out.VpcPeeringConnectionId = &x.Target
+	case ids.TransitGateway:
+		out.TransitGatewayId = &x.Target
 	case ids.EgressOnly:
 		out.EgressOnlyInternetGatewayId = &x.Target
 	case ids.Interface:
@@ -423,6 +436,8 @@ func routeWorks(r store.Reader, t *model.RouteTable, target string) bool {
 	case ids.VPNGateway:
 		g := store.VPNGateways.Get(r, target)
 		return g != nil && g.VPC == t.VPC
+	case ids.TransitGateway:
+		return routerbox.AttachmentOf(r, target, t.VPC) != nil
 	case ids.NATGateway:
 		n := store.NATGateways.Get(r, target)
 		return n != nil && (n.State == model.NATPending || n.State == model.NATAvailable)

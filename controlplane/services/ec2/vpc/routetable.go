@@ -33,12 +33,12 @@ var routeTableListing = resource.RouteTables.ListingWithReader("DescribeRouteTab
 		"route.network-interface-id":             eachRoute(func(r *gen.Route) *string { return r.NetworkInterfaceId }),
 		"route.origin":                           eachRoute(func(r *gen.Route) *string { return r.Origin }),
 		"route.state":                            eachRoute(func(r *gen.Route) *string { return r.State }),
+		"route.transit-gateway-id":               eachRoute(func(r *gen.Route) *string { return r.TransitGatewayId }),
 		"route.vpc-peering-connection-id":        eachRoute(func(r *gen.Route) *string { return r.VpcPeeringConnectionId }),
 		"route.egress-only-internet-gateway-id":  eachRoute(func(r *gen.Route) *string { return r.EgressOnlyInternetGatewayId }),
 		"vpc-id":                                 func(t routeTableRow) []string { return resource.StringValue(t.Row.VPC) },
 
-		"association.gateway-id":   resource.NoValue[routeTableRow],
-		"route.transit-gateway-id": resource.NoValue[routeTableRow],
+		"association.gateway-id": resource.NoValue[routeTableRow],
 	})
 
 // routeTableMain has a value for each of a table's associations.

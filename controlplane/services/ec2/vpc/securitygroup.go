@@ -247,6 +247,8 @@ func pairOf(reader store.Reader, r *model.SecurityRule) *gen.UserIdGroupPair {
 	if g := store.SecurityGroups.Get(reader, r.Group); g != nil {
 		if p := peeringBetween(reader, g.VPC, r.SourceVPC); p != nil {
 			out.PeeringStatus, out.VpcPeeringConnectionId = &p.State, &p.ID
+		} else if sharesGroups(reader, g.VPC, r.SourceVPC) {
+			out.PeeringStatus = nil
 		}
 	}
 	return out

@@ -8,6 +8,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/routerbox"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -304,8 +305,8 @@ func otherNetwork() error {
 	return apierr.New("InvalidGroup.NotFound", "You have specified two resources that belong to different networks.")
 }
 
-// sourceByID finds the source group of a rule. It must be in the same VPC or in a VPC with an active peering
-// connection. A group of another account must be given with that account's id.
+// sourceByID finds the source group of a rule. It must be in the same VPC, in a VPC with an active peering
+// connection, or in one that shares its groups through a transit gateway. A group of another account must be given with that account's id.
 func sourceByID(c *action.Call, group *model.SecurityGroup, pair *gen.UserIdGroupPair) (*model.SecurityGroup, error) {
 	user := ptr.Val(pair.UserId)
 	if user == "" || user == c.Account {
@@ -323,14 +324,34 @@ func sourceByID(c *action.Call, group *model.SecurityGroup, pair *gen.UserIdGrou
 	}
 	p := peeringBetween(c, group.VPC, source.VPC)
 	switch {
-	case p == nil || p.State != model.PeeringActive:
+	case !isPeered(c, group.VPC, source.VPC) && !sharesGroups(c, group.VPC, source.VPC):
 		return nil, otherNetwork()
-	case pair.VpcPeeringConnectionId != nil && *pair.VpcPeeringConnectionId != p.ID:
+	case pair.VpcPeeringConnectionId != nil && *pair.VpcPeeringConnectionId != ptr.Val(p).ID:
 		return nil, apierr.New("InvalidVpcPeeringConnectionID.NotFound", "The vpcPeeringConnection ID '%s' does not exist", apierr.Clip(*pair.VpcPeeringConnectionId))
 	case pair.VpcId != nil && *pair.VpcId != source.VPC:
 		return nil, otherNetwork()
 	}
 	return source, nil
+}
+
+func isPeered(r store.Reader, one, other string) bool {
+	return ptr.Val(peeringBetween(r, one, other)).State == model.PeeringActive
+}
+
+// sharesGroups reports whether a transit gateway lets the inbound rules of one VPC name the groups of another.
+func sharesGroups(r store.Reader, vpc, other string) bool {
+	return len(routerbox.GatewaysSharingGroups(r, vpc, other)) > 0
+}
+
+// checkSourceDirection refuses outbound rules that name a group across a transit gateway, as EC2 does.
+func checkSourceDirection(r store.Reader, g *model.SecurityGroup, egress bool, rules []statedRule) error {
+	for _, rule := range rules {
+		if egress && rule.vpc != "" && !isPeered(r, g.VPC, rule.vpc) {
+			return apierr.New("InvalidParameterValue",
+				"Only inbound rules can name the group %s across a transit gateway. Name its addresses instead.", rule.source)
+		}
+	}
+	return nil
 }
 
 // peeringBetween returns the peering of two VPCs: the active one, else the one that

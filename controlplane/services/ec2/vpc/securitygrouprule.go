@@ -91,6 +91,9 @@ func (a *API) authorize(c *action.Call, g *model.SecurityGroup, egress bool, n n
 	if err := resolveSources(c, g, n.stated); err != nil {
 		return nil, err
 	}
+	if err := checkSourceDirection(c, g, egress, n.stated); err != nil {
+		return nil, err
+	}
 	if err := resolveLists(c, n.stated); err != nil {
 		return nil, err
 	}
@@ -390,6 +393,9 @@ func modifiedRule(c *action.Call, g *model.SecurityGroup, rule *model.SecurityRu
 		return nil, err
 	}
 	if err := resolveSources(c, g, stated); err != nil {
+		return nil, err
+	}
+	if err := checkSourceDirection(c, g, rule.Egress, stated); err != nil {
 		return nil, err
 	}
 	if err := resolveLists(c, stated); err != nil {

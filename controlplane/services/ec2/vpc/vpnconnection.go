@@ -47,7 +47,7 @@ func init() {
 }
 
 func (a *API) registerVPNConnections(r *wire.Registry[*action.Call]) {
-	create := wire.Spec{Name: "CreateVpnConnection", Resource: "+vpn-connection customer-gateway vpn-gateway", Mutates: true}
+	create := wire.Spec{Name: "CreateVpnConnection", Resource: "+vpn-connection customer-gateway vpn-gateway transit-gateway", Mutates: true}
 	create.Partial = "only IPv4 and pre-shared keys; no acceleration or tunnel logs"
 	wire.Handle(r, create, a.createVPNConnection)
 	wire.Check(r, create.Name, resource.Parses(parseVPNConnection))
@@ -76,8 +76,12 @@ func parseVPNConnection(in *gen.CreateVpnConnectionRequest) (*model.VPNConnectio
 	if err := resource.CheckOneOf("type", in.Type, vpnType); err != nil {
 		return nil, err
 	}
-	if in.VpnGatewayId == nil {
-		return nil, resource.MissingParameter("vpnGatewayId")
+	gateway, err := gatewayNamed(in.VpnGatewayId, in.TransitGatewayId)
+	if err != nil {
+		return nil, err
+	}
+	if gateway == "" {
+		return nil, apierr.New("MissingParameter", "The request must contain the parameter vpnGatewayId or transitGatewayId")
 	}
 	tags, err := resource.ParseTagSpecs(in.TagSpecifications, vpnConnections.Name)
 	if err != nil {
@@ -86,7 +90,7 @@ func parseVPNConnection(in *gen.CreateVpnConnectionRequest) (*model.VPNConnectio
 
 	options := ptr.Val(in.Options)
 	v := &model.VPNConnection{
-		Gateway:         *in.VpnGatewayId,
+		Gateway:         gateway,
 		CustomerGateway: ptr.Val(in.CustomerGatewayId),
 		BGP:             !ptr.Val(options.StaticRoutesOnly),
 		SiteBlock:       anywhere,
@@ -113,6 +117,21 @@ func parseVPNConnection(in *gen.CreateVpnConnectionRequest) (*model.VPNConnectio
 	}
 	return v, nil
 }
+
+// gatewayNamed returns the ID of the gateway that a request names for a connection, or "".
+func gatewayNamed(private, transit *string) (string, error) {
+	switch {
+	case private != nil && transit != nil:
+		return "", apierr.New("InvalidParameterCombination", "A VPN connection takes either vpnGatewayId or transitGatewayId.")
+	case private != nil:
+		return *private, resource.VPNGateways.Kind.Check(*private)
+	case transit != nil:
+		return *transit, transitGateways.Kind.Check(*transit)
+	}
+	return "", nil
+}
+
+func atTransitGateway(v *model.VPNConnection) bool { return ids.Valid(ids.TransitGateway, v.Gateway) }
 
 // checkTunnelTags validates the tags that select and configure WireGuard. Those for the peer take effect whenever they
 // change. Two clouds can therefore create their connections first, and then exchange their public keys.
@@ -180,6 +199,9 @@ func (a *API) createVPNConnection(c *action.Call, in *gen.CreateVpnConnectionReq
 	if err := a.assignOutsideAddresses(c, v); err != nil {
 		return nil, err
 	}
+	if err := syncVPNAttachment(c, v.ID, v.Gateway); err != nil {
+		return nil, err
+	}
 	if err := routerbox.Sync(c.Tx, v.Gateway); err != nil {
 		return nil, err
 	}
@@ -237,7 +259,7 @@ func checkVPNConnection(c *action.Call, v *model.VPNConnection) error {
 	if err != nil {
 		return err
 	}
-	g, err := resource.VPNGateways.Require(c, v.Gateway)
+	asn, vpc, err := gatewayOfConnection(c, v)
 	if err != nil {
 		return err
 	}
@@ -250,14 +272,35 @@ func checkVPNConnection(c *action.Call, v *model.VPNConnection) error {
 		return apierr.New("Unsupported", "The customer gateway %s has an IPv6 address, but tunnels run only over IPv4.", peer.ID)
 	case initiates && !peer.Address.IsValid():
 		return invalidVPNValue("The startup action start and the DPD timeout action restart need a customer gateway with an IP address.")
-	case v.BGP && peer.ASN == g.ASN:
-		return invalidVPNValue("The two gateways have the same ASN, %d. BGP needs different numbers.", g.ASN)
+	case v.BGP && peer.ASN == asn:
+		return invalidVPNValue("The two gateways have the same ASN, %d. BGP needs different numbers.", asn)
 	}
 
 	if err := checkInsideBlocks(c, v); err != nil {
 		return err
 	}
-	return checkVPNRoutes(v, store.VPCs.Get(c, g.VPC))
+	return checkVPNRoutes(v, vpc)
+}
+
+// gatewayOfConnection returns the ASN of a connection's gateway, and the VPC if that is an attached virtual private gateway.
+func gatewayOfConnection(c *action.Call, v *model.VPNConnection) (asn int64, vpc *model.VPC, err error) {
+	if !atTransitGateway(v) {
+		g, err := resource.VPNGateways.Require(c, v.Gateway)
+		if err != nil {
+			return 0, nil, err
+		}
+		return g.ASN, store.VPCs.Get(c, g.VPC), nil
+	}
+
+	g, err := transitGateways.Require(c, v.Gateway)
+	if err != nil {
+		return 0, nil, err
+	}
+	if len(v.Routes) > 0 {
+		return 0, nil, apierr.New("InvalidVpnConnection.InvalidType",
+			"The connection %s cannot have static routes at a transit gateway. Put them in the gateway's route tables.", v.ID)
+	}
+	return g.ASN, nil, nil
 }
 
 // vpnConnection returns a copy of one of the caller's connections, whose tunnels may be changed.
@@ -282,6 +325,9 @@ func updateVPNConnection(c *action.Call, v *model.VPNConnection) (*gen.VpnConnec
 	if err := store.VPNConnections.Put(c.Tx, v); err != nil {
 		return nil, err
 	}
+	if err := syncVPNAttachment(c, v.ID, v.Gateway); err != nil {
+		return nil, err
+	}
 	for _, gateway := range []string{previousGateway, v.Gateway} {
 		if err := routerbox.Sync(c.Tx, gateway); err != nil {
 			return nil, err
@@ -295,13 +341,17 @@ func modifyVPNConnection(c *action.Call, in *gen.ModifyVpnConnectionRequest) (*g
 	if err != nil {
 		return nil, err
 	}
-	if in.VpnGatewayId == nil && in.CustomerGatewayId == nil {
-		return nil, apierr.New("MissingParameter", "The request must contain the parameter vpnGatewayId or customerGatewayId")
+	gateway, err := gatewayNamed(in.VpnGatewayId, in.TransitGatewayId)
+	if err != nil {
+		return nil, err
+	}
+	if gateway == "" && in.CustomerGatewayId == nil {
+		return nil, apierr.New("MissingParameter", "The request must contain the parameter vpnGatewayId, transitGatewayId or customerGatewayId")
 	}
 
 	// The reported status describes the tunnels of the old gateway's box, until the new one reports.
-	if in.VpnGatewayId != nil && *in.VpnGatewayId != v.Gateway {
-		v.Gateway, v.Reporter = *in.VpnGatewayId, ""
+	if gateway != "" && gateway != v.Gateway {
+		v.Gateway, v.Reporter = gateway, ""
 	}
 	ptr.Assign(&v.CustomerGateway, in.CustomerGatewayId)
 
@@ -331,6 +381,9 @@ func deleteVPNConnection(c *action.Call, in *gen.DeleteVpnConnectionRequest) (*g
 	// The row of a deleted resource is not sealed.
 	v.PreSharedKey1, v.PreSharedKey2, v.PrivateKey, v.Status = "", "", nil, nil
 	if err := vpnConnections.Delete(c, v); err != nil {
+		return nil, err
+	}
+	if err := syncVPNAttachment(c, v.ID, ""); err != nil {
 		return nil, err
 	}
 	return &gen.DeleteVpnConnectionResult{}, routerbox.Sync(c.Tx, v.Gateway)

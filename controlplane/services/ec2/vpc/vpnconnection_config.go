@@ -19,7 +19,7 @@ import (
 
 // vpnDocument returns the description of a connection for the device at its other end.
 func vpnDocument(r store.Reader, v *model.VPNConnection) vpnconfig.Document {
-	d := vpnconfig.Document{ID: v.ID, CustomerGateway: v.CustomerGateway, VPNGateway: v.Gateway, Type: vpnType}
+	d := vpnconfig.Document{ID: v.ID, CustomerGateway: v.CustomerGateway, VPNGateway: ptr.Val(vpnGatewayID(v)), Type: vpnType}
 	if !v.BGP {
 		d.Attributes = vpnconfig.StaticRouting
 	}
@@ -142,17 +142,20 @@ func getVPNSample(
 
 // vpnSample returns what both kinds of sample need.
 func vpnSample(r store.Reader, v *model.VPNConnection) (vpnconfig.Sample, error) {
-	sample := vpnconfig.Sample{ID: v.ID, Tunnel: vpnDocument(r, v).Tunnels[0], SiteNetworks: v.Routes, PeerPort: routerbox.PeerPort(v)}
-	for _, leg := range ptr.Val(routerbox.Describe(r, v.Gateway)).Legs {
-		if vpc := store.VPCs.Get(r, leg.VPC); vpc != nil {
-			sample.CloudNetworks = append(sample.CloudNetworks, vpc.CIDRs()...)
-		}
+	sample := vpnconfig.Sample{
+		ID:            v.ID,
+		Tunnel:        vpnDocument(r, v).Tunnels[0],
+		SiteNetworks:  routerbox.SiteNetworks(r, v),
+		CloudNetworks: routerbox.CloudNetworks(r, v),
+		PeerPort:      routerbox.PeerPort(v),
 	}
 
 	switch {
 	case v.BGP:
 		return sample, apierr.New("Unsupported",
 			"There are samples only for static routes. The CustomerGatewayConfiguration of %s has the settings for BGP.", v.ID)
+	case len(sample.CloudNetworks) == 0 && atTransitGateway(v):
+		return sample, apierr.New("IncorrectState", "The attachment of %s has no route table with a route to another attachment.", v.ID)
 	case len(sample.CloudNetworks) == 0:
 		return sample, apierr.New("IncorrectState", "The gateway %s is not attached to a VPC. Attach it first.", v.Gateway)
 	case len(sample.SiteNetworks) == 0:

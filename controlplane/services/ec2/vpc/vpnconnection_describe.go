@@ -24,10 +24,10 @@ func vpnConnectionListing(c *action.Call) *resource.Listing[*model.VPNConnection
 		"option.static-routes-only":    func(v *model.VPNConnection) []string { return resource.BoolValue(!v.BGP) },
 		"route.destination-cidr-block": func(v *model.VPNConnection) []string { return kit.Map(v.Routes, netip.Prefix.String) },
 		"state":                        func(v *model.VPNConnection) []string { return resource.StringValue(vpnState(v)) },
-		"transit-gateway-id":           resource.NoValue[*model.VPNConnection],
+		"transit-gateway-id":           func(v *model.VPNConnection) []string { return resource.StringValue(ptr.Val(transitGatewayID(v))) },
 		"type":                         resource.ConstantValue[*model.VPNConnection](vpnType),
 		"vpn-connection-id":            func(v *model.VPNConnection) []string { return resource.StringValue(v.ID) },
-		"vpn-gateway-id":               func(v *model.VPNConnection) []string { return resource.StringValue(v.Gateway) },
+		"vpn-gateway-id":               func(v *model.VPNConnection) []string { return resource.StringValue(ptr.Val(vpnGatewayID(v))) },
 	})
 	return listing.WithDeleted(c, resource.Deleted[*model.VPNConnection]{Row: vpnConnections.DeletedRow, Filter: "state", State: stateDeleted})
 }
@@ -49,6 +49,22 @@ func describeVPNConnections(c *action.Call, in *gen.DescribeVpnConnectionsReques
 	return out, nil
 }
 
+// vpnGatewayID returns the ID of a connection's virtual private gateway, or nil.
+func vpnGatewayID(v *model.VPNConnection) *string {
+	if atTransitGateway(v) {
+		return nil
+	}
+	return &v.Gateway
+}
+
+// transitGatewayID returns the ID of a connection's transit gateway, or nil.
+func transitGatewayID(v *model.VPNConnection) *string {
+	if atTransitGateway(v) {
+		return &v.Gateway
+	}
+	return nil
+}
+
 func vpnState(v *model.VPNConnection) string {
 	if routerbox.IsAvailable(v) {
 		return "available"
@@ -63,7 +79,8 @@ func toVPNConnection(c *action.Call, v *model.VPNConnection) (*gen.VpnConnection
 		Type:                    new(vpnType),
 		Category:                new("VPN"),
 		CustomerGatewayId:       &v.CustomerGateway,
-		VpnGatewayId:            &v.Gateway,
+		VpnGatewayId:            vpnGatewayID(v),
+		TransitGatewayId:        transitGatewayID(v),
 		GatewayAssociationState: new("associated"),
 		Routes:                  []*gen.VpnStaticRoute{},
 		Tags:                    resource.TagsOrEmpty(v.Tags),

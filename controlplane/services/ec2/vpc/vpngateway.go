@@ -34,10 +34,17 @@ func (a *API) registerVPNGateways(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "DisableVgwRoutePropagation", Resource: "route-table vpn-gateway", Mutates: true}, a.disableRoutePropagation)
 }
 
-func checkCreateVPNGateway(in *gen.CreateVpnGatewayRequest) error {
-	if n := ptr.Or(in.AmazonSideAsn, defaultAmazonASN); (n < 64512 || n > 65534) && (n < 4200000000 || n > 4294967294) {
+func checkPrivateASN(n int64) error {
+	if (n < 64512 || n > 65534) && (n < 4200000000 || n > 4294967294) {
 		return apierr.New("InvalidParameterValue",
 			"Value (%d) for parameter amazonSideAsn is invalid. Use a private ASN: 64512 to 65534, or 4200000000 to 4294967294.", n)
+	}
+	return nil
+}
+
+func checkCreateVPNGateway(in *gen.CreateVpnGatewayRequest) error {
+	if err := checkPrivateASN(ptr.Or(in.AmazonSideAsn, defaultAmazonASN)); err != nil {
+		return err
 	}
 	if err := resource.CheckOneOf("type", in.Type, vpnType); err != nil {
 		return err

@@ -430,6 +430,87 @@ var services = []service{
 		"GetVpnConnectionDeviceSampleConfiguration": func() (input, output) {
 			return new(gen.GetVpnConnectionDeviceSampleConfigurationRequest), new(gen.GetVpnConnectionDeviceSampleConfigurationResult)
 		},
+		"CreateTransitGateway": func() (input, output) {
+			return new(gen.CreateTransitGatewayRequest), new(gen.CreateTransitGatewayResult)
+		},
+		"ModifyTransitGateway": func() (input, output) {
+			return new(gen.ModifyTransitGatewayRequest), new(gen.ModifyTransitGatewayResult)
+		},
+		"DeleteTransitGateway": func() (input, output) {
+			return new(gen.DeleteTransitGatewayRequest), new(gen.DeleteTransitGatewayResult)
+		},
+		"DescribeTransitGateways": func() (input, output) {
+			return new(gen.DescribeTransitGatewaysRequest), new(gen.DescribeTransitGatewaysResult)
+		},
+		"CreateTransitGatewayVpcAttachment": func() (input, output) {
+			return new(gen.CreateTransitGatewayVpcAttachmentRequest), new(gen.CreateTransitGatewayVpcAttachmentResult)
+		},
+		"ModifyTransitGatewayVpcAttachment": func() (input, output) {
+			return new(gen.ModifyTransitGatewayVpcAttachmentRequest), new(gen.ModifyTransitGatewayVpcAttachmentResult)
+		},
+		"DeleteTransitGatewayVpcAttachment": func() (input, output) {
+			return new(gen.DeleteTransitGatewayVpcAttachmentRequest), new(gen.DeleteTransitGatewayVpcAttachmentResult)
+		},
+		"DescribeTransitGatewayVpcAttachments": func() (input, output) {
+			return new(gen.DescribeTransitGatewayVpcAttachmentsRequest), new(gen.DescribeTransitGatewayVpcAttachmentsResult)
+		},
+		"DescribeTransitGatewayAttachments": func() (input, output) {
+			return new(gen.DescribeTransitGatewayAttachmentsRequest), new(gen.DescribeTransitGatewayAttachmentsResult)
+		},
+		"CreateTransitGatewayRouteTable": func() (input, output) {
+			return new(gen.CreateTransitGatewayRouteTableRequest), new(gen.CreateTransitGatewayRouteTableResult)
+		},
+		"DeleteTransitGatewayRouteTable": func() (input, output) {
+			return new(gen.DeleteTransitGatewayRouteTableRequest), new(gen.DeleteTransitGatewayRouteTableResult)
+		},
+		"DescribeTransitGatewayRouteTables": func() (input, output) {
+			return new(gen.DescribeTransitGatewayRouteTablesRequest), new(gen.DescribeTransitGatewayRouteTablesResult)
+		},
+		"AssociateTransitGatewayRouteTable": func() (input, output) {
+			return new(gen.AssociateTransitGatewayRouteTableRequest), new(gen.AssociateTransitGatewayRouteTableResult)
+		},
+		"DisassociateTransitGatewayRouteTable": func() (input, output) {
+			return new(gen.DisassociateTransitGatewayRouteTableRequest), new(gen.DisassociateTransitGatewayRouteTableResult)
+		},
+		"EnableTransitGatewayRouteTablePropagation": func() (input, output) {
+			return new(gen.EnableTransitGatewayRouteTablePropagationRequest), new(gen.EnableTransitGatewayRouteTablePropagationResult)
+		},
+		"DisableTransitGatewayRouteTablePropagation": func() (input, output) {
+			return new(gen.DisableTransitGatewayRouteTablePropagationRequest), new(gen.DisableTransitGatewayRouteTablePropagationResult)
+		},
+		"GetTransitGatewayRouteTableAssociations": func() (input, output) {
+			return new(gen.GetTransitGatewayRouteTableAssociationsRequest), new(gen.GetTransitGatewayRouteTableAssociationsResult)
+		},
+		"GetTransitGatewayRouteTablePropagations": func() (input, output) {
+			return new(gen.GetTransitGatewayRouteTablePropagationsRequest), new(gen.GetTransitGatewayRouteTablePropagationsResult)
+		},
+		"GetTransitGatewayAttachmentPropagations": func() (input, output) {
+			return new(gen.GetTransitGatewayAttachmentPropagationsRequest), new(gen.GetTransitGatewayAttachmentPropagationsResult)
+		},
+		"CreateTransitGatewayRoute": func() (input, output) {
+			return new(gen.CreateTransitGatewayRouteRequest), new(gen.CreateTransitGatewayRouteResult)
+		},
+		"ReplaceTransitGatewayRoute": func() (input, output) {
+			return new(gen.ReplaceTransitGatewayRouteRequest), new(gen.ReplaceTransitGatewayRouteResult)
+		},
+		"DeleteTransitGatewayRoute": func() (input, output) {
+			return new(gen.DeleteTransitGatewayRouteRequest), new(gen.DeleteTransitGatewayRouteResult)
+		},
+		"SearchTransitGatewayRoutes": func() (input, output) {
+			return new(gen.SearchTransitGatewayRoutesRequest), new(gen.SearchTransitGatewayRoutesResult)
+		},
+		"CreateTransitGatewayPrefixListReference": func() (input, output) {
+			return new(gen.CreateTransitGatewayPrefixListReferenceRequest), new(gen.CreateTransitGatewayPrefixListReferenceResult)
+		},
+		"ModifyTransitGatewayPrefixListReference": func() (input, output) {
+			return new(gen.ModifyTransitGatewayPrefixListReferenceRequest), new(gen.ModifyTransitGatewayPrefixListReferenceResult)
+		},
+		"DeleteTransitGatewayPrefixListReference": func() (input, output) {
+			return new(gen.DeleteTransitGatewayPrefixListReferenceRequest), new(gen.DeleteTransitGatewayPrefixListReferenceResult)
+		},
+		"GetTransitGatewayPrefixListReferences": func() (input, output) {
+			return new(gen.GetTransitGatewayPrefixListReferencesRequest), new(gen.GetTransitGatewayPrefixListReferencesResult)
+		},
 		"EnableVgwRoutePropagation": func() (input, output) {
 			return new(gen.EnableVgwRoutePropagationRequest), new(gen.EnableVgwRoutePropagationResult)
 		},

@@ -77,10 +77,10 @@ export type Filters = Readonly<Record<string, string | readonly string[]>>;
 export const filtered = (filters: Filters): Params =>
   numbered("Filter", Object.entries(filters).map(([Name, value]) => ({ Name, Value: [value].flat() })));
 
-/** The parameters that tag a new resource. Tags with an empty value are left out. */
-export function tagged(ResourceType: string, tags: Readonly<Record<string, string>>): Params {
+/** The parameters that tag a new resource. Tags with an empty value are left out. A few actions name the parameter in the plural. */
+export function tagged(ResourceType: string, tags: Readonly<Record<string, string>>, parameter = "TagSpecification"): Params {
   const all = Object.entries(tags).filter(([, value]) => value !== "").map(([Key, Value]) => ({ Key, Value }));
-  return all.length === 0 ? {} : numbered("TagSpecification", [{ ResourceType, ...numbered("Tag", all) }]);
+  return all.length === 0 ? {} : numbered(parameter, [{ ResourceType, ...numbered("Tag", all) }]);
 }
 
 let whenEnded = (): void => {};

@@ -39,7 +39,8 @@ function hopOf(h: Node, first: boolean, called: (id: string) => string): Hop {
   }
   if (kind === "acl") return { what: w.hops.acl(called(h.text("subnet", "id"))), why: w.hops.rule(acl.text("ruleNumber"), acl.text("cidr")) };
   if (kind === "rtb") {
-    const to = ["gatewayId", "natGatewayId", "vpcPeeringConnectionId", "networkInterfaceId"].map((t) => route.text(t)).find((t) => t !== "") ?? "";
+    const to = ["gatewayId", "natGatewayId", "vpcPeeringConnectionId", "transitGatewayId", "networkInterfaceId"]
+      .map((t) => route.text(t)).find((t) => t !== "") ?? "";
     return { what: w.hops.routed(to === "local" ? w.hops.local : called(to)), why: route.text("destinationCidr") };
   }
   return { what: w.hops.through(name), why: kind === "nat" ? w.hops.nat : kind === "igw" ? w.internet : id };

@@ -22,6 +22,9 @@ const listings = {
   peering: ["DescribeVpcPeeringConnections", "vpcPeeringConnectionSet", "vpcPeeringConnectionId"],
   vpn: ["DescribeVpnGateways", "vpnGatewaySet", "vpnGatewayId"],
   siteVpn: ["DescribeVpnConnections", "vpnConnectionSet", "vpnConnectionId"],
+  transit: ["DescribeTransitGateways", "transitGatewaySet", "transitGatewayId"],
+  transitAttachment: ["DescribeTransitGatewayAttachments", "transitGatewayAttachments", "transitGatewayAttachmentId"],
+  transitTable: ["DescribeTransitGatewayRouteTables", "transitGatewayRouteTables", "transitGatewayRouteTableId"],
   clientVpn: ["DescribeClientVpnEndpoints", "clientVpnEndpoint", "clientVpnEndpointId"],
 } as const;
 
@@ -42,18 +45,18 @@ export const isMainTable = (table: Node): boolean => table.list("associationSet"
 
 function resourceOf(region: string, kind: Kind, node: Node): Resource {
   const id = node.text(listings[kind][2]), name = node.text("groupName") || (node.tags()["Name"] ?? "");
-  const isDefault = node.text("isDefault") === "true" || node.text("default") === "true";
+  const isDefault = ["isDefault", "default", "defaultAssociationRouteTable"].some((member) => node.text(member) === "true");
   return { region, kind, id, name, node, label: name || (isDefault ? pageWords.network.usual : kind === "table" && isMainTable(node) ? net.table.main : id) };
 }
+
+/** The kinds that the API still lists for an hour after their deletion. */
+const lingering: readonly Kind[] = ["endpoint", "vpn", "siteVpn", "transit", "transitAttachment", "transitTable"];
 
 /** Lists the resources of a kind that match EC2 filters. */
 export async function describe(region: string, kind: Kind, filters: Filters = {}): Promise<Resource[]> {
   const [action, member] = listings[kind];
   const listed = await ec2Pages(region, action, member, filtered(filters));
-
-  // The API still lists a deleted endpoint, virtual private gateway or VPN connection for an hour.
-  const lingers = kind === "endpoint" || kind === "vpn" || kind === "siteVpn";
-  return listed.filter((n) => !lingers || n.text("state") !== "deleted").map((n) => resourceOf(region, kind, n));
+  return listed.filter((n) => !lingering.includes(kind) || n.text("state") !== "deleted").map((n) => resourceOf(region, kind, n));
 }
 
 /** Returns a function from ID to label. A user who may not list one of the kinds gets its IDs. */

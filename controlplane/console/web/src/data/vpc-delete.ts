@@ -16,6 +16,8 @@ export function ownerOf(eni: Resource): string {
   if (instance !== "") return `${net.kinds.instance} ${cloud.instances.get(instance)?.name || instance}`;
   const nat = /\bnat-[0-9a-f]+/.exec(eni.node.text("description"))?.[0];
   if (nat !== undefined) return `${net.kinds.nat} ${nat}`;
+  const attachment = /\btgw-attach-[0-9a-f]+/.exec(eni.node.text("description"))?.[0];
+  if (attachment !== undefined) return `${net.kinds.transitAttachment} ${attachment}`;
   return balancer !== undefined ? `${net.kinds.balancer} ${balancer}` : withKind(eni);
 }
 

@@ -36,7 +36,9 @@ export const deleteTableForm = (table: Resource): Form => ({
 export const destinationOf = (route: Node): string =>
   route.text("destinationCidrBlock") || route.text("destinationIpv6CidrBlock") || route.text("destinationPrefixListId");
 
-const targetMembers = ["gatewayId", "natGatewayId", "vpcPeeringConnectionId", "egressOnlyInternetGatewayId", "instanceId", "networkInterfaceId"];
+const targetMembers = [
+  "gatewayId", "natGatewayId", "vpcPeeringConnectionId", "egressOnlyInternetGatewayId", "transitGatewayId", "instanceId", "networkInterfaceId",
+];
 export const targetOf = (route: Node): string => targetMembers.map((m) => route.text(m)).find((id) => id !== "") ?? "";
 
 function destinationParam(text: string): Params {
@@ -44,9 +46,16 @@ function destinationParam(text: string): Params {
   return text.includes(":") ? { DestinationIpv6CidrBlock: text } : { DestinationCidrBlock: toCIDR(text) };
 }
 
-function targetParam(id: string): Params {
-  const name = { nat: "NatGatewayId", pcx: "VpcPeeringConnectionId", i: "InstanceId", eigw: "EgressOnlyInternetGatewayId" }[id.split("-")[0] ?? ""];
-  return { [name ?? "GatewayId"]: id };
+/** The parameter that names a target, by the prefix of its ID. */
+const targetParams: Readonly<Record<string, string>> = {
+  nat: "NatGatewayId", pcx: "VpcPeeringConnectionId", i: "InstanceId", eigw: "EgressOnlyInternetGatewayId", tgw: "TransitGatewayId",
+};
+
+const targetParam = (id: string): Params => ({ [targetParams[id.split("-")[0] ?? ""] ?? "GatewayId"]: id });
+
+async function transitGatewaysOf(region: string, vpc: string): Promise<Resource[]> {
+  const [all, attachments] = await Promise.all([describe(region, "transit"), describe(region, "transitAttachment", { "resource-id": vpc })]);
+  return all.filter((g) => attachments.some((a) => a.node.text("transitGatewayId") === g.id));
 }
 
 const vpnGatewaysOf = (region: string, vpc: string): Promise<Resource[]> =>
@@ -54,14 +63,14 @@ const vpnGatewaysOf = (region: string, vpc: string): Promise<Resource[]> =>
 
 async function targetChoices({ region, node }: Resource): Promise<Choice[]> {
   const vpc = node.text("vpcId");
-  const [internet, nats, peerings, instances, egress, vpns] = await Promise.all([
+  const [internet, nats, peerings, instances, egress, vpns, transits] = await Promise.all([
     describe(region, "internet", { "attachment.vpc-id": vpc }), describe(region, "nat", { "vpc-id": vpc, state: ["pending", "available"] }),
     activePeerings(region, vpc), instanceChoices((i) => i.vpc === vpc), ifPermitted(describe(region, "egress")),
-    ifPermitted(vpnGatewaysOf(region, vpc)),
+    ifPermitted(vpnGatewaysOf(region, vpc)), ifPermitted(transitGatewaysOf(region, vpc)),
   ]);
   const ownEgress = egress?.filter((g) => attachedTo(g) === vpc) ?? [];
   return [
-    ...[...internet, ...ownEgress, ...nats, ...peerings, ...(vpns ?? [])].map((r) => ({ value: r.id, label: withKind(r) })),
+    ...[...internet, ...ownEgress, ...nats, ...peerings, ...(vpns ?? []), ...(transits ?? [])].map((r) => ({ value: r.id, label: withKind(r) })),
     ...instances.map((c) => ({ ...c, label: `${net.kinds.instance} ${c.label}` })),
   ];
 }

@@ -1,8 +1,8 @@
 /** Forms for site-to-site VPN connections and their routes. */
-import { ec2, recipe, type Node, type Params } from "../data/api.ts";
+import { ec2, recipe, tagged, type Node, type Params } from "../data/api.ts";
 import { toCIDR } from "../data/cidr.ts";
 import type { Resource } from "../data/resources.ts";
-import type { Form, FormField } from "../parts/form.ts";
+import type { Form, FormField, Values } from "../parts/form.ts";
 import { net } from "../words/network.ts";
 import { siteVpn as w } from "../words/site-vpn.ts";
 import { vpcField } from "./network-fields.ts";
@@ -16,6 +16,20 @@ export const call = (c: Resource, action: string, params: Params): Promise<Node>
 
 const peerKeyField = { kind: "text", name: "key", label: w.peerKey, help: w.peerKeyHelp } as const satisfies FormField;
 
+/** The fields that describe the other site. */
+export const siteFields: readonly FormField[] = [
+  { kind: "text", name: "networks", label: w.networks, help: w.networksHelp, placeholder: "192.168.10.0/24" },
+  { kind: "select", name: "protocol", label: w.protocol, choices: [{ value: "wireguard", label: "WireGuard" }, { value: "ipsec", label: "IPsec" }] },
+  { ...peerKeyField, optional: true, when: (v) => v.text("protocol") === "wireguard" },
+  { kind: "text", name: "address", label: w.peerAddress, help: w.peerAddressHelp, optional: true },
+];
+
+export const networksOf = (v: Values): string[] => v.text("networks").split(/[\s,]+/).filter((block) => block !== "").map(toCIDR);
+
+/** The parameters that tag a new connection with its name, its protocol and its peer's key. */
+export const connectionTags = (v: Values): Params =>
+  tagged("vpn-connection", { "Name": v.text("name"), "mica:tunnel": v.text("protocol"), [peerKeyTag]: v.text("key") });
+
 export const createConnectionForm: Form = {
   action: w.create,
   text: w.help,
@@ -23,15 +37,12 @@ export const createConnectionForm: Form = {
   fields: [
     { kind: "text", name: "name", label: net.name },
     vpcField,
-    { kind: "text", name: "networks", label: w.networks, help: w.networksHelp, placeholder: "192.168.10.0/24" },
-    { kind: "select", name: "protocol", label: w.protocol, choices: [{ value: "wireguard", label: "WireGuard" }, { value: "ipsec", label: "IPsec" }] },
-    { ...peerKeyField, optional: true, when: (v) => v.text("protocol") === "wireguard" },
-    { kind: "text", name: "address", label: w.peerAddress, help: w.peerAddressHelp, optional: true },
+    ...siteFields,
   ],
   run: (v) => recipe(v.region, "vpn-link", {
     name: v.text("name"),
     vpc: v.text("vpc"),
-    networks: v.text("networks").split(/[\s,]+/).filter((block) => block !== "").map(toCIDR),
+    networks: networksOf(v),
     wireguard: v.text("protocol") === "wireguard",
     peer_address: v.text("address"),
     peer_key: v.text("key"),

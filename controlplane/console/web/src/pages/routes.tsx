@@ -32,7 +32,9 @@ export const RouteTables = (): VNode => (
 );
 
 async function routeRows({ region, id }: Resource): Promise<Row[]> {
-  const [tables, label] = await Promise.all([describe(region, "table", { "route-table-id": id }), labelsOf(region, "internet", "egress", "nat", "peering", "vpn")]);
+  const [tables, label] = await Promise.all([
+    describe(region, "table", { "route-table-id": id }), labelsOf(region, "internet", "egress", "nat", "peering", "vpn", "transit"),
+  ]);
   return tables.flatMap((table) => table.node.list("routeSet").map((route) => {
     const to = targetOf(route), propagated = route.text("origin") === "EnableVgwRoutePropagation";
     const fixed = propagated || to === "local" || to.startsWith("vpce-");

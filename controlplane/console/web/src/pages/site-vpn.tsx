@@ -21,6 +21,13 @@ const protocolOf = (c: Resource): string => (isWireGuard(c) ? "WireGuard" : "IPs
 const usesBgp = (c: Resource): boolean => c.node.text("options", "staticRoutesOnly") !== "true";
 const networksOf = (c: Resource): string[] => c.node.list("routes").map((r) => r.text("destinationCidrBlock"));
 
+const transitGatewayOf = (c: Resource): string => c.node.text("transitGatewayId");
+
+function Networks({ of: c }: { of: Resource }): VNode {
+  if (transitGatewayOf(c) !== "") return <Link to={`/network/${transitGatewayOf(c)}`} name={w.atTransitGateway} />;
+  return <>{usesBgp(c) ? w.fromBgp : networksOf(c).join(", ")}</>;
+}
+
 /** WireGuard uses only the first tunnel. */
 const tunnelsOf = (c: Resource): Node[] => c.node.list("vgwTelemetry").slice(0, isWireGuard(c) ? 1 : 2);
 
@@ -34,7 +41,7 @@ const connectionRows = resourceRows("siteVpn", (c) => ({
   id: c.id,
   cells: [
     <Link to={`/network/${c.id}`} name={c.label} />, <State tunnels={tunnelsOf(c)} />, protocolOf(c),
-    usesBgp(c) ? w.fromBgp : networksOf(c).join(", "),
+    <Networks of={c} />,
   ],
   actions: [formAction(net.delete, () => deleteConnectionForm(c))],
 }));
@@ -91,7 +98,8 @@ export function SiteVpn({ id }: { id: string }): VNode {
         global title={w.tunnel.title} none="" load={partRows(c, tunnelRows)}
         columns={[["Address"], ["State", "long"], ["Since", "p2"], ["Routes", "num p2"]]}
       />
-      {!usesBgp(c) && (
+      {transitGatewayOf(c) !== "" && <p><Networks of={c} /></p>}
+      {!usesBgp(c) && transitGatewayOf(c) === "" && (
         <List global title={w.route.title} none={w.route.none} create={[addRouteForm(c)]} load={partRows(c, routeRows)} columns={[["Network", "long"]]} />
       )}
     </>

@@ -363,6 +363,23 @@ export const pages: readonly Page[] = [
     view: async () => (await import("../pages/site-vpn.tsx")).SiteVpn,
   }),
   page({
+    title: "Transit gateways", addresses: ["/network/transit-gateways"], group: "Advanced network",
+    keywords: "tgw hub spoke attachments", finds: ["transitGateways"], command: "DescribeTransitGateways",
+    manual: "how-to/transit-gateways",
+    view: async () => (await import("../pages/transit.tsx")).TransitGateways,
+  }),
+  // The ID of a table also begins like that of a gateway, so its page comes first.
+  page({
+    title: "Transit gateway route table", addresses: ["/network/{id:tgw-rtb-}"], parent: "/network/transit-gateways",
+    command: "SearchTransitGatewayRoutes",
+    view: async () => (await import("../pages/transit.tsx")).TransitTable,
+  }),
+  page({
+    title: "Transit gateway", addresses: ["/network/{id:tgw-}"], parent: "/network/transit-gateways",
+    command: "DescribeTransitGatewayAttachments",
+    view: async () => (await import("../pages/transit.tsx")).TransitGateway,
+  }),
+  page({
     title: "PrivateLink", addresses: ["/network/privatelink"], group: "Advanced network",
     keywords: "interface endpoints services",
     finds: ["endpointServices", "endpoints"], command: "DescribeVpcEndpointServiceConfigurations",

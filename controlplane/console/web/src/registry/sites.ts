@@ -7,6 +7,7 @@ export const sites: readonly Page[] = [
     keywords: "second site offsite disaster recovery fire drill failback move invite",
     command: "operator/sites",
     manual: "how-to/second-site",
+    finds: ["sites"],
     view: async () => (await import("../pages/sites.tsx")).Sites,
   }),
   page({

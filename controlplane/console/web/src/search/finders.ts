@@ -22,7 +22,7 @@ import { describe, type Kind } from "../data/resources.ts";
 import { listBuckets } from "../data/s3.ts";
 import { listScalingGroups } from "../data/scaling.ts";
 import { topicName, topicsIn } from "../data/topics.ts";
-import type { BackupStatus } from "../data/types.gen.ts";
+import type { BackupStatus, Site } from "../data/types.gen.ts";
 import { classLink } from "../data/visit.ts";
 import { byName, global, regional, type Finder, type Found } from "./finder.ts";
 
@@ -82,6 +82,7 @@ export const finders = {
   egressGateways: networkKind("egress-only gateway", "egress"),
   vpnEndpoints: networkPages("Client VPN endpoint", "clientVpn", "description", "dnsName"),
   vpnConnections: networkPages("VPN connection", "siteVpn"),
+  transitGateways: networkPages("transit gateway", "transit", "description"),
   endpointServices: ec2Kind("endpoint service", ["DescribeVpcEndpointServiceConfigurations", "serviceConfigurationSet", "serviceId"], ["serviceName"]),
   endpoints: regional("endpoint", (r) => describe(r, "endpoint", { "vpc-endpoint-type": "Interface" }), (x) => fromNode(x.node, x.id, ["serviceName"])),
   mirrorSessions: networkKind("mirror session", "mirrorSession"),
@@ -124,6 +125,7 @@ export const finders = {
   foreignInstances: global("instance of another account", ofOperator(() => cloud.fleet.Instances.filter((i) => i.Account !== cloud.session?.account)), (i) => (
     { id: i.ID, name: `${i.Name || i.ID} (${accountName(i.Account)})`, more: fleetTextOf(i), to: fleetLink({ find: i.ID }) })),
   accounts: global("account", ofOperator(() => Object.keys(cloud.fleet.Accounts)), (id) => ({ id, name: accountName(id), to: `/accounts/${id}` })),
+  sites: global("site", () => json<Site[]>("operator/sites"), (s) => ({ ...byName(s.name), to: `/sites/${s.name}` })),
   backups: global("backup", async () => (await json<BackupStatus>("operator/backups/summary")).records ?? [], (b) => (
     { ...byName(b.id), more: `backup ${b.begun}`, to: `/backups/${b.id}` })),
   classes: global("class", listClasses, (c) => ({ ...byName(c.name), to: classLink(c.name) })),

@@ -10,7 +10,7 @@ test("pages are found by title, group and keyword", () => {
   const best = { vpn: "Client VPN", "security group": "Security groups", EFS: "File systems", "open port": "Security groups", images: "AMIs" };
   for (const [text, title] of Object.entries(best)) equal(names(pageHits(pages), text)[0], title);
   deepEqual(names(pageHits(pages), "elastic block"), ["Volumes", "Volume snapshots"]);
-  deepEqual(names(pageHits(pages), "advanced network"), ["Network ACLs", "Client VPN", "Site-to-site VPN", "PrivateLink", "Traffic mirroring"]);
+  deepEqual(names(pageHits(pages), "advanced network"), ["Network ACLs", "Client VPN", "Site-to-site VPN", "Transit gateways", "PrivateLink", "Traffic mirroring"]);
 });
 
 test("every word must match, and the best matches come first", () => {

@@ -17,6 +17,7 @@ export const net = {
     egress: "egress-only gateway", nat: "NAT gateway", address: "Elastic IP", instance: "instance", interface: "network interface",
     balancer: "load balancer", endpoint: "VPC endpoint", peering: "peering connection", vpn: "virtual private gateway",
     siteVpn: "VPN connection", clientVpn: "Client VPN endpoint",
+    transit: "transit gateway", transitAttachment: "transit gateway attachment", transitTable: "transit gateway route table",
     mirrorSession: "mirror session", mirrorTarget: "mirror target", mirrorFilter: "mirror filter",
   },
   vpc: {

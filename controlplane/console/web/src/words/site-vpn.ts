@@ -4,6 +4,7 @@ export const siteVpn = {
   none: "No connections. To connect two Micas, run “mica vpn link NAME --to-profile PROFILE”.",
   create: "Create connection",
   help: "Connects a VPC to a router at another site. The VPC's route tables get routes to that site. Security groups must also allow its addresses.",
+  atTransitGateway: "Routed by a transit gateway",
   protocol: "Protocol",
   networks: "Networks at the other site",
   networksHelp: "CIDR blocks, separated by spaces. They must not overlap the VPC.",

@@ -1,1 +1,0 @@
-import{a,b,c,d,e,f}from"/console/part-ZYYOCLQJ.js";import"/console/part-VRZI56CS.js";import"/console/part-6HPYCA6C.js";import"/console/part-Y2L2LK6W.js";import"/console/part-Z46EJRXU.js";import"/console/part-5MAR54ZF.js";import"/console/part-WI4BMZHB.js";export{e as cloneForm,d as failbackForm,f as imageForm,c as rollbackForm,a as showProgress,b as snapshotForm};

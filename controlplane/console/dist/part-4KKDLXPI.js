@@ -1,1 +1,0 @@
-import{c as r,d as s}from"/console/part-JP67QUV6.js";var p=(o,t)=>async e=>{let[i,l]=await Promise.all([r(e,o),s(e,"vpc")]);return i.map(a=>t(a,l))};export{p as a};

@@ -1,0 +1,1 @@
+import{b as a,c as b,d as c,e as d}from"/console/part-ZKGDFU3G.js";import"/console/part-Q3Q3DKFW.js";import"/console/part-GWTFGIL7.js";export{c as addTargetForm,b as muteForm,a as startForm,d as testTargetForm};

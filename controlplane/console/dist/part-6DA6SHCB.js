@@ -1,1 +1,0 @@
-import{a as r}from"/console/part-Z46EJRXU.js";import{g as o}from"/console/part-WI4BMZHB.js";function y({value:a,commit:d,list:t,...i}){let[u,n]=o(null),s=e=>{d(e),n(null)},l={...i,value:u??a,onInput:e=>n(e.currentTarget.value),onChange:e=>s(e.currentTarget.value),onBlur:()=>n(null)};return t===void 0?r("input",{type:"search",...l}):r("input",{list:t,...l})}export{y as a};

@@ -1,0 +1,1 @@
+import{a as t}from"/console/part-OUAVODSR.js";import{f as n,i,m as r}from"/console/part-GWTFGIL7.js";var c=n("");function s(e){document.title=`${e} · Mica`}var p=e=>i(()=>s(e),[e]);function f({title:e,children:d}){let o=r(c);return p(e??o),t("div",{class:"head",children:[t("h1",{children:e??o}),d]})}export{c as a,s as b,p as c,f as d};

@@ -1,1 +1,0 @@
-import{b as a,c as b,d as c,e as d}from"/console/part-6YO5K25C.js";import"/console/part-Q3Q3DKFW.js";import"/console/part-WI4BMZHB.js";export{c as addTargetForm,b as muteForm,a as startForm,d as testTargetForm};

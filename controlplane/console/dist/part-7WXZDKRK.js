@@ -1,1 +1,0 @@
-import{a as t}from"/console/part-LTG6A7WM.js";import{b as o,d as r}from"/console/part-2AYPAFNK.js";import"/console/part-5MAR54ZF.js";import"/console/part-WI4BMZHB.js";var n=o("event rule",t,e=>({...r(e.Name),more:e.Description??""}));export{n as eventRules};

@@ -1,0 +1,1 @@
+import{a as e}from"/console/part-OUAVODSR.js";import{c as o}from"/console/part-GWTFGIL7.js";var p=({of:d})=>e("svg",{class:"icon",viewBox:"0 0 24 24","aria-hidden":"true",children:d.map(([c,i])=>o(c,i))});export{p as a};

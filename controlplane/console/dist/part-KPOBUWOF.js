@@ -1,1 +1,0 @@
-import{a,b}from"/console/part-Z6VB7KCI.js";import"/console/part-BQTRKMX7.js";import"/console/part-Q3Q3DKFW.js";import"/console/part-Z46EJRXU.js";import"/console/part-5MAR54ZF.js";import"/console/part-WI4BMZHB.js";export{a as restoreForm,b as restoreInstanceForm};

@@ -1,1 +1,0 @@
-import{a}from"/console/part-JMYYLT44.js";import"/console/part-QOB43HTW.js";import"/console/part-Z46EJRXU.js";import"/console/part-5MAR54ZF.js";import"/console/part-WI4BMZHB.js";export{a as migrateForm};

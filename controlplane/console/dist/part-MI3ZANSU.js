@@ -1,1 +1,0 @@
-import{c as m,e as a}from"/console/part-KJXPHXUQ.js";import{b as t,c as r,d as o}from"/console/part-2AYPAFNK.js";import"/console/part-5MAR54ZF.js";import"/console/part-WI4BMZHB.js";var p=t("secret",a,e=>({...o(e.Name),more:`${e.Description??""} ${r(e.Tags)}`,to:m(e)}));export{p as secrets};

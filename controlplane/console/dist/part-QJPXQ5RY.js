@@ -1,1 +1,0 @@
-import{F as s,ca as t}from"/console/part-WI4BMZHB.js";var a=async(r,o)=>(await t(r,"jobs","MicaJobs.ListJobs",{Subject:o})).Jobs??[],g=(r,o)=>t(r,"jobs","MicaJobs.CancelJob",{JobId:o}),b=(r,o,e)=>t(r,"jobs","MicaJobs.StartResize",{InstanceId:o,InstanceType:e}).then(()=>!0,n=>{if(s(n,"UpgradeInProgress"))return!1;throw n});export{a,g as b,b as c};

@@ -1,1 +1,0 @@
-import{a as e}from"/console/part-Z46EJRXU.js";import{c as o}from"/console/part-WI4BMZHB.js";var p=({of:d})=>e("svg",{class:"icon",viewBox:"0 0 24 24","aria-hidden":"true",children:d.map(([c,i])=>o(c,i))});export{p as a};

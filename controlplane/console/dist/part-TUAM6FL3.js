@@ -1,1 +1,0 @@
-import{ea as t}from"/console/part-WI4BMZHB.js";var n=new BroadcastChannel("mica-visit");n.onmessage=()=>location.assign("/");function e(s){n.postMessage(null),location.assign(s)}var o=s=>`/classes/${encodeURIComponent(s)}`,r=s=>t(`visit/${s}`,"POST").then(()=>e("/")),i=!1;function c(s){i||(i=!0,t("visit","DELETE").catch(()=>{}).then(()=>e(o(s.class))))}export{o as a,r as b,c};

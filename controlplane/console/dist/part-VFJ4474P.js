@@ -1,0 +1,1 @@
+import{o}from"/console/part-GWTFGIL7.js";function u(r){let t=Math.min(4,Math.floor(Math.log2(Math.max(r,1))/10));return t===0?`${r} B`:`${Number((r/1024**t).toFixed(1))} ${"KMGT".charAt(t-1)}iB`}var i=r=>r>=1024&&r%256===0?`${o(r/1024)} GiB`:`${o(r)} MiB`;export{u as a,i as b};

@@ -1,0 +1,1 @@
+import{ba as a,ca as o}from"/console/part-GWTFGIL7.js";var m=(e,t,n)=>o(e,"ssm",`AmazonSSM.${t}`,n),d=(e,t,n,r={},s=1/0)=>a(i=>m(e,t,{...r,...i}),n,"NextToken",s),l=e=>e===void 0?null:new Date(e*1e3),p=e=>d(e,"DescribeInstanceInformation","InstanceInformationList");export{m as a,d as b,l as c,p as d};

@@ -1,1 +1,0 @@
-import{c as a,d as b,e as c}from"/console/part-BBELUIHW.js";import"/console/part-4CT7OSRF.js";import"/console/part-WX6HSQFG.js";import"/console/part-Q3Q3DKFW.js";import"/console/part-KY2ZLXUT.js";import"/console/part-Z46EJRXU.js";import"/console/part-5MAR54ZF.js";import"/console/part-WI4BMZHB.js";export{c as bucketFailoverForm,a as failoverForm,b as failoverRemedy};

@@ -1,1 +1,0 @@
-import{d as m,h as i}from"/console/part-ZO3HWOAE.js";import{b as s,c as t}from"/console/part-2AYPAFNK.js";import"/console/part-5MAR54ZF.js";import"/console/part-WI4BMZHB.js";var l=s("file system",e=>i(e),e=>({id:e.FileSystemId,name:e.Name||e.FileSystemId,more:t(e.Tags),to:m(e)}));export{l as fileSystems};
