@@ -121,9 +121,9 @@ func learnedRoutes(r store.Reader, attachments []*model.TransitAttachment, toVPC
 
 		route := TransitRoute{Route: learned, Propagated: true}
 		for _, tunnel := range learned.Targets {
-			at := slices.IndexFunc(attachments, func(a *model.TransitAttachment) bool { return strings.HasPrefix(tunnel, a.Resource+"-") })
-			if !slices.Contains(route.Attachments, attachments[at]) {
-				route.Attachments = append(route.Attachments, attachments[at])
+			hasTunnel := func(a *model.TransitAttachment) bool { return strings.HasPrefix(tunnel, a.Resource+"-") }
+			if !slices.ContainsFunc(route.Attachments, hasTunnel) {
+				route.Attachments = append(route.Attachments, attachments[slices.IndexFunc(attachments, hasTunnel)])
 			}
 		}
 		routes = append(routes, route)
