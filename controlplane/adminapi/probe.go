@@ -179,6 +179,9 @@ func verdict(m model.Reachability, s seen) (Verdict, string) {
 		return VerdictDropped, fmt.Sprintf("the packet entered %s on %s and %s", s.from.VPC, s.host, droppedBy(countersOf(s.did.Moved), s.from.VPC))
 	case s.did.Answered:
 		return VerdictReached, "the packet was delivered and a reply was received"
+	case reachesGateway(m) && (s.far == nil || s.far.Arrived == ""):
+		return VerdictUnknown, "the packet passed the filters on the source host, and was routed to a gateway; " +
+			"no reply arrived in time, and a probe cannot observe that gateway"
 	case s.far != nil && s.far.Delivered && !requestArrives(m) && droppedAfterRouter(s.next, s.far):
 		// Other traffic moves the counter too, so it counts only if the model also blocks the request.
 		return VerdictDropped, fmt.Sprintf("%s on %s received the packet for forwarding, and no outbound rule of its "+

@@ -1,6 +1,7 @@
 package site
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
@@ -115,9 +116,8 @@ func (s *Service) hear(ctx context.Context, name string, news link.News, fromHos
 		}
 
 		return edit(tx, name, func(site *model.Site) {
-			site.News = text
-			if tx.Now().Sub(site.Contact) >= contactStep {
-				site.Contact = tx.Now()
+			if !bytes.Equal(site.News, text) || tx.Now().Sub(site.Contact) >= contactStep {
+				site.News, site.Contact = text, tx.Now()
 			}
 			if !fromHost {
 				// The sender cannot silence the warning about missing copies by claiming a long interval.

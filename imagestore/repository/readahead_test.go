@@ -56,7 +56,7 @@ func TestReadAheadFollowsSequentialReadsAcrossHoles(t *testing.T) {
 	testkit.Wait(t, time.Minute, "the blocks ahead to be read", func() bool { return reads() == want })
 	d.cache.mu.Lock()
 	defer d.cache.mu.Unlock()
-	if d.cache.entries[blockName("a", 3, 14)] == nil { // block 62 is the 16th with data after block 4
+	if d.cache.entries[d.cacheKey(blockName("a", 3, 14))] == nil { // block 62 is the 16th with data after block 4
 		t.Error("the read-ahead stopped at the hole")
 	}
 }
@@ -65,7 +65,7 @@ func TestReadOnceCacheKeepsNoBlockThatWasRead(t *testing.T) {
 	data := randomBytes(4 * 4096)
 	d, _ := countedDisk(t, data, NewReadOnceCache(4500)) // too small to read ahead
 	readBlocks(t, d, data, 0, 1, 2, 3)
-	if len(d.cache.entries) != 1 || d.cache.entries[pieceName("a", 0)] == nil {
+	if len(d.cache.entries) != 1 || d.cache.entries[d.cacheKey(pieceName("a", 0))] == nil {
 		t.Errorf("the cache holds %v", d.cache.entries)
 	}
 }

@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"cmp"
 	"fmt"
 	"net/netip"
 	"slices"
@@ -68,8 +69,10 @@ func (n *namespaceBuilder) aclChains() []Chain {
 			find.Rules = append(find.Rules, fmt.Sprintf("! -s %s -o %s -m physdev --physdev-in %s --physdev-is-bridged -m mac --mac-source %s -j %s-in",
 				block, br, TunnelName(s.ID), n.routerMAC(), a.ID))
 		}
-		// ACLs do not apply to packets that are routed within one subnet.
-		find.Rules = append(find.Rules, fmt.Sprintf("-i %s -o %s -m physdev ! --physdev-is-bridged -j RETURN", br, br))
+		// ACLs do not apply to packets that are routed within one subnet, except to a transit gateway.
+		within := fmt.Sprintf("-i %s -o %[1]s -m physdev ! --physdev-is-bridged", br)
+		find.Rules = append(find.Rules, n.aclRulesToLegs(s, a, within)...)
+		find.Rules = append(find.Rules, within+" -j RETURN")
 
 		routed = append(routed, fmt.Sprintf("-i %s -j %s-out", br, a.ID))
 		if atSource || !n.usesOverlay() {
@@ -103,6 +106,35 @@ func (n *namespaceBuilder) aclChains() []Chain {
 		}
 	}
 	return out
+}
+
+// aclRulesToLegs checks the packets that a subnet routes to a transit gateway's interface in the same subnet. As on EC2, they
+// pass both directions of the ACL. within matches all packets that are routed within the subnet.
+func (n *namespaceBuilder) aclRulesToLegs(s Subnet, a ACL, within string) (rules []string) {
+	toLeg := func(r SubnetRoute) bool { return slices.Contains(s.TransitLegs, r.Target) }
+	if !slices.ContainsFunc(s.Routes, toLeg) {
+		return nil
+	}
+
+	// The rules imitate a route lookup, because a firewall cannot tell apart two next hops on other hosts.
+	routes := slices.Clone(s.Routes)
+	for _, block := range n.vpc.CIDRs {
+		routes = append(routes, SubnetRoute{To: block})
+	}
+	slices.SortStableFunc(routes, func(x, y SubnetRoute) int { return cmp.Compare(y.To.Bits(), x.To.Bits()) })
+
+	for _, r := range filtered(routes, func(r SubnetRoute) bool { return r.To.IsValid() }) {
+		match := within
+		if r.To.Bits() > 0 {
+			match = fmt.Sprintf("-d %s %s", r.To.Masked(), within)
+		}
+
+		if toLeg(r) {
+			rules = append(rules, fmt.Sprintf("%s -j %s-out", match, a.ID), fmt.Sprintf("%s -j %s-in", match, a.ID))
+		}
+		rules = append(rules, match+" -j RETURN")
+	}
+	return rules
 }
 
 // aclRules converts an ACL's inbound or outbound entries to iptables rules. An allowed packet returns to the calling

@@ -109,6 +109,8 @@ type Subnet struct {
 	VNI int
 	// Gateway marks the link-local subnet that holds only the leg of a virtual private gateway (see RouterBox).
 	Gateway bool
+	// TransitLegs are the IDs of the transit gateways' interfaces in the subnet.
+	TransitLegs []string
 }
 
 // Interface is one network interface (ENI) on this host.

@@ -8760,7 +8760,8 @@ type Subnet struct {
 	Routes        []*Route               `protobuf:"bytes,20,rep,name=routes,proto3" json:"routes,omitempty"`                              // excluding local routes; if two routes have the same destination, the first applies
 	Acl           string                 `protobuf:"bytes,21,opt,name=acl,proto3" json:"acl,omitempty"`
 	Ipv6Cidr      string                 `protobuf:"bytes,1000,opt,name=ipv6_cidr,json=ipv6Cidr,proto3" json:"ipv6_cidr,omitempty"`
-	Ipv6Routes    []*Route               `protobuf:"bytes,1001,rep,name=ipv6_routes,json=ipv6Routes,proto3" json:"ipv6_routes,omitempty"` // as routes; only for a subnet with ipv6_cidr
+	Ipv6Routes    []*Route               `protobuf:"bytes,1001,rep,name=ipv6_routes,json=ipv6Routes,proto3" json:"ipv6_routes,omitempty"`    // as routes; only for a subnet with ipv6_cidr
+	TransitLegs   []string               `protobuf:"bytes,2700,rep,name=transit_legs,json=transitLegs,proto3" json:"transit_legs,omitempty"` // the ids of the transit gateways' interfaces in this subnet
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -8854,6 +8855,13 @@ func (x *Subnet) GetIpv6Cidr() string {
 func (x *Subnet) GetIpv6Routes() []*Route {
 	if x != nil {
 		return x.Ipv6Routes
+	}
+	return nil
+}
+
+func (x *Subnet) GetTransitLegs() []string {
+	if x != nil {
+		return x.TransitLegs
 	}
 	return nil
 }
@@ -17113,7 +17121,7 @@ const file_agent_proto_rawDesc = "" +
 	"\vntp_servers\x18\x03 \x03(\tR\n" +
 	"ntpServers\x120\n" +
 	"\x14netbios_name_servers\x18\x04 \x03(\tR\x12netbiosNameServers\x12*\n" +
-	"\x11netbios_node_type\x18\x05 \x01(\x05R\x0fnetbiosNodeType\"\x8b\x02\n" +
+	"\x11netbios_node_type\x18\x05 \x01(\x05R\x0fnetbiosNodeType\"\xaf\x02\n" +
 	"\x06Subnet\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04cidr\x18\x02 \x01(\tR\x04cidr\x12\x12\n" +
@@ -17124,7 +17132,8 @@ const file_agent_proto_rawDesc = "" +
 	"\x03acl\x18\x15 \x01(\tR\x03acl\x12\x1c\n" +
 	"\tipv6_cidr\x18\xe8\a \x01(\tR\bipv6Cidr\x126\n" +
 	"\vipv6_routes\x18\xe9\a \x03(\v2\x14.mica.agent.v1.RouteR\n" +
-	"ipv6Routes\"A\n" +
+	"ipv6Routes\x12\"\n" +
+	"\ftransit_legs\x18\x8c\x15 \x03(\tR\vtransitLegs\"A\n" +
 	"\x05Route\x12 \n" +
 	"\vdestination\x18\x01 \x01(\tR\vdestination\x12\x16\n" +
 	"\x06target\x18\x02 \x01(\tR\x06target\"g\n" +

@@ -186,12 +186,14 @@ func (x *RouterLeg) GetTable() string {
 	return ""
 }
 
-// TransitPeer is another VPC at a transit gateway, whose security groups the rules of a VPC may name.
+// TransitPeer is another VPC at one of a VPC's transit gateways.
 type TransitPeer struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	VpcId         string                 `protobuf:"bytes,1,opt,name=vpc_id,json=vpcId,proto3" json:"vpc_id,omitempty"`
 	Cidrs         []string               `protobuf:"bytes,2,rep,name=cidrs,proto3" json:"cidrs,omitempty"`
-	Legs          []string               `protobuf:"bytes,3,rep,name=legs,proto3" json:"legs,omitempty"` // the gateway's interfaces in the VPC with the rules
+	Legs          []string               `protobuf:"bytes,3,rep,name=legs,proto3" json:"legs,omitempty"`      // the gateway's interfaces in the first VPC
+	Groups        bool                   `protobuf:"varint,4,opt,name=groups,proto3" json:"groups,omitempty"` // that VPC's rules may name its security groups
+	Names         bool                   `protobuf:"varint,5,opt,name=names,proto3" json:"names,omitempty"`   // as in Peering
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -245,6 +247,20 @@ func (x *TransitPeer) GetLegs() []string {
 		return x.Legs
 	}
 	return nil
+}
+
+func (x *TransitPeer) GetGroups() bool {
+	if x != nil {
+		return x.Groups
+	}
+	return false
+}
+
+func (x *TransitPeer) GetNames() bool {
+	if x != nil {
+		return x.Names
+	}
+	return false
 }
 
 type RouterTable struct {
@@ -977,11 +993,13 @@ const file_router_proto_rawDesc = "" +
 	"\x03mac\x18\x04 \x01(\tR\x03mac\x12\x1d\n" +
 	"\n" +
 	"private_ip\x18\x05 \x01(\tR\tprivateIp\x12\x14\n" +
-	"\x05table\x18\x06 \x01(\tR\x05table\"N\n" +
+	"\x05table\x18\x06 \x01(\tR\x05table\"|\n" +
 	"\vTransitPeer\x12\x15\n" +
 	"\x06vpc_id\x18\x01 \x01(\tR\x05vpcId\x12\x14\n" +
 	"\x05cidrs\x18\x02 \x03(\tR\x05cidrs\x12\x12\n" +
-	"\x04legs\x18\x03 \x03(\tR\x04legs\"\x9c\x01\n" +
+	"\x04legs\x18\x03 \x03(\tR\x04legs\x12\x16\n" +
+	"\x06groups\x18\x04 \x01(\bR\x06groups\x12\x14\n" +
+	"\x05names\x18\x05 \x01(\bR\x05names\"\x9c\x01\n" +
 	"\vRouterTable\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x128\n" +
 	"\x06routes\x18\x02 \x03(\v2 .mica.agent.v1.RouterTable.RouteR\x06routes\x1aC\n" +

@@ -62,7 +62,12 @@ func (d *VPCDeletion) inside() []*gen.Filter { return []*gen.Filter{client.Filte
 // users names what is in the VPC and is not deleted with it. It ignores some network interfaces.
 func (d *VPCDeletion) users(r *run, ignored []string) (users []string) {
 	for _, n := range step(r, &gen.DescribeNetworkInterfacesRequest{Filters: d.inside()}).NetworkInterfaces {
-		if !slices.Contains(ignored, *n.NetworkInterfaceId) {
+		switch {
+		case slices.Contains(ignored, *n.NetworkInterfaceId):
+		case ptr.Val(n.InterfaceType) == "transit_gateway": // its description ends with the attachment's ID
+			_, attachment, _ := strings.CutLast(ptr.Val(n.Description), " ")
+			users = append(users, "the transit gateway attachment "+attachment)
+		default:
 			users = append(users, *cmp.Or(ptr.Val(n.Attachment).InstanceId, n.NetworkInterfaceId))
 		}
 	}

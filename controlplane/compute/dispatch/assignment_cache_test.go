@@ -115,7 +115,7 @@ func anyWrite(t *rapid.T, tx *store.Tx) error {
 	block := netip.MustParsePrefix("10.0.0.0/16")
 	i, host, vpc, subnet, group, eni := some(t, "i"), some(t, "host"), some(t, "vpc"), some(t, "subnet"), some(t, "sg"), some(t, "eni")
 	gone := rapid.IntRange(0, 3).Draw(t, "delete") == 0
-	switch rapid.IntRange(0, 17).Draw(t, "table") {
+	switch rapid.IntRange(0, 19).Draw(t, "table") {
 	case 0, 1:
 		return write(tx, store.Instances, gone, i, &model.Instance{ID: i, VPCID: vpc, SubnetID: subnet, Interfaces: []string{eni}, RootVolume: some(t, "vol"), Epoch: int64(rapid.IntRange(1, 2).Draw(t, "epoch")),
 			Desired: rapid.SampledFrom([]model.Desired{model.WantRunning, model.WantStopped, model.WantTerminated}).Draw(t, "desired"), Tags: maybe(t, model.Tags{"a": "b"}), Hostname: maybe(t, model.NameByResource), ARecord: maybe(t, true)})
@@ -155,18 +155,39 @@ func anyWrite(t *rapid.T, tx *store.Tx) error {
 	case 16:
 		s, err := toStray(host, &agentpb.KeptGuest{Phase: int32(rapid.IntRange(2, 5).Draw(t, "phase")), Boot: &agentpb.Boot{InstanceId: i, Interfaces: []*agentpb.Interface{{Id: eni, VpcId: "vpc-" + eni[4:], SubnetId: subnet, PrivateIp: "10.0.0.77", Groups: []string{group}}}}})
 		return errors.Join(err, write(tx, store.Strays, gone, s.ID, s))
+	case 17, 18:
+		return anyTransitWrite(t, tx, gone, vpc, subnet, host)
 	}
 	id := some(t, "x")
 	return errors.Join(
 		write(tx, store.PrefixLists, gone, some(t, "pl"), &model.PrefixList{ID: some(t, "pl")}),
 		write(tx, store.FlowLogs, gone, id, &model.FlowLog{ID: id, Resource: rapid.SampledFrom([]string{eni, subnet, vpc}).Draw(t, "resource")}),
-		write(tx, store.RouteTables, gone, id, &model.RouteTable{ID: id, VPC: vpc, Main: true, Routes: []model.Route{{Destination: block, Target: some(t, "nat")}}}),
+		write(tx, store.RouteTables, gone, id, &model.RouteTable{ID: id, VPC: vpc, Main: true, Routes: []model.Route{{Destination: block, Target: some(t, rapid.SampledFrom([]string{"nat", "tgw"}).Draw(t, "target"))}}}),
 		write(tx, store.DHCPOptions, gone, "dopt-1", &model.DHCPOptions{ID: "dopt-1", Values: map[string][]string{"domain-name": {id}}}),
 		write(tx, store.Servers, gone, id, &model.Server{ID: id, Address: "10.9.9.9:" + id[2:]}),
 	)
 }
 
 // write writes a row, unless that would violate a unique key.
+// anyTransitWrite writes a transit gateway with its box and its table, and attaches or detaches a VPC.
+func anyTransitWrite(t *rapid.T, tx *store.Tx, gone bool, vpc, subnet, host string) error {
+	const gateway, table = "tgw-1", "tgw-rtb-1"
+	leg := &model.Interface{ID: "eni-leg" + vpc[4:], VPC: vpc, Subnet: subnet, MAC: "02:00:00:00:01:0" + vpc[4:], Kind: model.KindTransit}
+	leg.PrivateIP = netip.MustParseAddr("10.0.1." + vpc[4:])
+	attachment := &model.TransitAttachment{
+		ID: "tgw-attach-" + vpc[4:], Gateway: gateway, Resource: vpc, Table: maybe(t, table), Propagating: maybe(t, []string{table}),
+		Subnets: []model.TransitSubnet{{Subnet: subnet, Interface: leg.ID}}, DNS: maybe(t, true), GroupReferences: true,
+	}
+
+	return errors.Join(
+		store.TransitGateways.Put(tx, &model.TransitGateway{ID: gateway, DNS: true, GroupReferences: maybe(t, true)}),
+		store.TransitTables.Put(tx, &model.TransitTable{ID: table, Gateway: gateway}),
+		store.RouterBoxes.Put(tx, &model.RouterBox{ID: gateway, Host: host}),
+		write(tx, store.Interfaces, gone, leg.ID, leg),
+		write(tx, store.TransitAttachments, gone, attachment.ID, attachment),
+	)
+}
+
 func write[R any](tx *store.Tx, table *store.Table[*R], gone bool, id string, row *R) error {
 	if gone {
 		return table.Delete(tx, id)

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/compute/routerbox"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/proto/agentpb"
@@ -51,12 +52,17 @@ func (a *assigner) dnsNames(n *model.Interface) []*agentpb.Name {
 }
 
 // resolvableVPCs returns the VPCs whose names the DNS resolver of vpc knows. The first is vpc itself. The others are
-// peered with vpc, and allow it to resolve their instances' public names to private addresses.
+// peered with vpc or at its transit gateways, and allow it to resolve their instances' public names to private addresses.
 func (a *assigner) resolvableVPCs(vpc string) []string {
 	out := []string{vpc}
 	for p := range store.PeeringsByVPC.All(a.r, vpc) {
 		if other := p.Other(vpc); p.State == model.PeeringActive && other != nil && other.RemoteDNS && !slices.Contains(out, other.VPC) {
 			out = append(out, other.VPC)
+		}
+	}
+	for _, peer := range routerbox.TransitPeers(a.r, vpc) {
+		if peer.Names && !slices.Contains(out, peer.VPC) {
+			out = append(out, peer.VPC)
 		}
 	}
 	return out

@@ -280,10 +280,13 @@ func (h *hostAssignments) updateSubscriptions(s *assignmentCache) {
 		if len(x.vpcIDs) == 0 {
 			continue
 		}
-		v := s.vpcs[x.vpcIDs[0]]
-		want[&v.details] = h.form == formFlat
+
+		// A host also needs the names of the VPCs at a transit gateway, although it does not have those VPCs.
+		for _, id := range x.vpcIDs {
+			want[&s.vpcs[id].details] = h.form == formFlat
+		}
 		if x.base.GetGroup() == nil && h.needs[machineAddressesName] > 0 && h.form != formNone {
-			want[&v.locations] = true
+			want[&s.vpcs[x.vpcIDs[0]].locations] = true
 		}
 	}
 

@@ -140,21 +140,33 @@ func (a *assigner) vpnGatewayTarget(vpc, id string) string {
 	return routerbox.HiddenLeg(g).ID
 }
 
-// transitPeers returns the VPCs whose security groups the rules of a VPC may name, because of a transit gateway.
+// transitPeers returns the VPCs that share their security groups or their names with a VPC, through a transit gateway.
 func (a *assigner) transitPeers(vpc string) (peers []*agentpb.TransitPeer) {
-	for _, sharing := range routerbox.GroupSharings(a.r, vpc) {
-		var legs []string
-		for _, s := range sharing.Attachment.Subnets {
-			legs = append(legs, s.Interface)
+	for _, peer := range routerbox.TransitPeers(a.r, vpc) {
+		other := store.VPCs.Get(a.r, peer.VPC)
+		if other == nil {
+			continue
 		}
 
-		for _, id := range sharing.VPCs {
-			if other := store.VPCs.Get(a.r, id); other != nil {
-				peers = append(peers, &agentpb.TransitPeer{VpcId: id, Cidrs: toStrings(other.CIDRs()), Legs: legs})
+		out := &agentpb.TransitPeer{VpcId: other.ID, Cidrs: toStrings(other.CIDRs()), Groups: peer.Groups, Names: peer.Names}
+		for _, s := range peer.Attachment.Subnets {
+			out.Legs = append(out.Legs, s.Interface)
+		}
+		peers = append(peers, out)
+	}
+	return peers
+}
+
+// transitLegsIn returns the IDs of the interfaces that transit gateways have in a subnet.
+func (a *assigner) transitLegsIn(subnet *model.Subnet) (legs []string) {
+	for attachment := range store.TransitAttachmentsByResource.All(a.r, subnet.VPC) {
+		for _, s := range attachment.Subnets {
+			if s.Subnet == subnet.ID {
+				legs = append(legs, s.Interface)
 			}
 		}
 	}
-	return peers
+	return legs
 }
 
 // ReportRouterBox records a host's report on the tunnels of a router box.

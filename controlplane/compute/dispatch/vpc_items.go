@@ -45,7 +45,7 @@ func (a *assigner) vpcItem(id string) *agentpb.Item {
 			out.Ipv6OnlySubnets = append(out.Ipv6OnlySubnets, subnet)
 			continue
 		}
-		subnet.Routes = a.routes(s, gateways, false)
+		subnet.Routes, subnet.TransitLegs = a.routes(s, gateways, false), a.transitLegsIn(s)
 		subnet.PublicRoute = slices.ContainsFunc(subnet.Routes, func(r *agentpb.Route) bool { return r.Target == internetTarget })
 		out.Subnets = append(out.Subnets, subnet)
 	}

@@ -47,3 +47,12 @@ func TestStoppedInstanceBlocksAPath(t *testing.T) {
 		})
 	}
 }
+
+func TestApplicationLoadBalancerHasInboundRules(t *testing.T) {
+	asNode := edit(store.Interfaces, "eni-b", func(i *model.Interface) { i.Kind, i.Groups = model.KindApplicationBalancer, nil })
+	inNetwork(t, asNode, func(n network) {
+		if got := reach.Code(reach.Walk(n, query("i-a i-b"))); got != "SG_HAS_NO_RULES" {
+			t.Errorf("the path to a node without rules gives %q", got)
+		}
+	})
+}

@@ -22,14 +22,6 @@ const (
 
 func isTransitGateway(id string) bool { return ids.Valid(ids.TransitGateway, id) }
 
-// nextHopOf returns the interface that a subnet's route leads to, or nil.
-func (w *walker) nextHopOf(from *model.Subnet, route model.Route) *model.Interface {
-	if isTransitGateway(route.Target) {
-		return store.Interfaces.Get(w.r, routerbox.TransitLeg(w.r, route.Target, from))
-	}
-	return store.Interfaces.Get(w.r, route.Target)
-}
-
 // toTransitLeg follows a request or a reply from a VPC's route to the transit gateway's interface. It returns that interface's ID.
 func (w *walker) toTransitLeg(route model.Hop) (string, bool) {
 	attachment := routerbox.AttachmentOf(w.r, route.Route.Target, route.VPC)
@@ -37,11 +29,11 @@ func (w *walker) toTransitLeg(route model.Hop) (string, bool) {
 		return "", w.stop("BAD_STATE_ROUTE", route)
 	}
 
-	leg := w.nextHopOf(store.Subnets.Get(w.r, route.Subnet), route.Route)
+	leg := store.Interfaces.Get(w.r, routerbox.TransitLeg(w.r, attachment.Gateway, store.Subnets.Get(w.r, route.Subnet)))
 	if leg == nil {
 		return "", w.stop(TransitNotInZone, model.Hop{Kind: model.HopTransitAttachment, ID: attachment.ID, VPC: route.VPC, Header: route.Header})
 	}
-	return leg.ID, leg.Subnet == route.Subnet || w.acl(w.subnetOf(leg), route.Header, false)
+	return leg.ID, w.acl(w.subnetOf(leg), route.Header, false)
 }
 
 // attachmentHop returns the hop at the attachment that has a leg or a tunnel.

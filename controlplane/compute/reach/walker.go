@@ -139,10 +139,10 @@ func contains(s *model.Subnet, a netip.Addr) bool {
 }
 
 // leavesSubnet reports whether a routed packet crosses the subnet's border, and thus its ACL. A packet for a router in
-// the same subnet does not.
+// the same subnet does not. As on EC2, one for a transit gateway always does.
 func (w *walker) leavesSubnet(s *model.Subnet, to netip.Addr) bool {
 	_, route := routeFor(w.r, s, to)
-	router := w.nextHopOf(s, route)
+	router := store.Interfaces.Get(w.r, route.Target)
 	return router == nil || router.Subnet != s.ID
 }
 
@@ -309,6 +309,10 @@ func (w *walker) arrivedAt(i *model.Interface, h model.Header) bool {
 	return w.to.eni != nil && w.to.eni.ID == i.ID
 }
 
+// kindsWithInboundRules are the kinds of interfaces whose security groups deliver checks. Those of a Network Load Balancer
+// are optional, and are left to Admit.
+var kindsWithInboundRules = []string{"", model.KindVPCEndpoint, model.KindMountTarget, model.KindApplicationBalancer}
+
 // deliver checks a packet that enters an interface against the interface's security groups and, unless the packet comes
 // from the same subnet, the subnet's ACL. origin is as in leave.
 func (w *walker) deliver(i *model.Interface, h model.Header, from *model.Subnet, origin *model.Interface) bool {
@@ -325,7 +329,7 @@ func (w *walker) deliver(i *model.Interface, h model.Header, from *model.Subnet,
 	if origin != nil && !Owns(origin, h.Source) {
 		origin = nil
 	}
-	if (i.Kind == "" || i.Kind == model.KindVPCEndpoint || i.Kind == model.KindMountTarget) && !w.groups(i, h, false, origin) {
+	if slices.Contains(kindsWithInboundRules, i.Kind) && !w.groups(i, h, false, origin) {
 		return false
 	}
 	if i.SourceDestCheck && !Owns(i, h.Destination) {

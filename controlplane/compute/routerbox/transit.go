@@ -78,36 +78,42 @@ func HostOfLeg(r store.Reader, eni string) string {
 	return ""
 }
 
-// A GroupSharing says that the inbound rules of a VPC may name the security groups of other VPCs.
-type GroupSharing struct {
-	Attachment *model.TransitAttachment // of the VPC with the rules
-	VPCs       []string
+// A TransitPeer is another VPC at one of a VPC's transit gateways. The gateway and both attachments must allow what it shares.
+type TransitPeer struct {
+	VPC        string
+	Attachment *model.TransitAttachment // of the first VPC
+	Groups     bool                     // inbound rules may name its security groups
+	Names      bool                     // its public names resolve to private addresses
 }
 
-// GroupSharings returns a GroupSharing for each transit gateway through which a VPC may refer to security groups. The
-// gateway and the attachments of both VPCs must allow that.
-func GroupSharings(r store.Reader, vpc string) (sharings []GroupSharing) {
+// TransitPeers returns the VPCs that share something with a VPC, once for each transit gateway.
+func TransitPeers(r store.Reader, vpc string) (peers []TransitPeer) {
 	for own := range store.TransitAttachmentsByResource.All(r, vpc) {
-		if g := store.TransitGateways.Get(r, own.Gateway); g == nil || !g.GroupReferences || !own.GroupReferences {
+		g := store.TransitGateways.Get(r, own.Gateway)
+		if g == nil {
 			continue
 		}
 
-		sharing := GroupSharing{Attachment: own}
-		for other := range store.TransitAttachmentsByGateway.All(r, own.Gateway) {
-			if other.GroupReferences && other.ID != own.ID {
-				sharing.VPCs = append(sharing.VPCs, other.Resource)
+		for other := range store.TransitAttachmentsByGateway.All(r, g.ID) {
+			peer := TransitPeer{
+				VPC:        other.Resource,
+				Attachment: own,
+				Groups:     g.GroupReferences && own.GroupReferences && other.GroupReferences,
+				Names:      g.DNS && own.DNS && other.DNS,
+			}
+			if other.ID != own.ID && (peer.Groups || peer.Names) {
+				peers = append(peers, peer)
 			}
 		}
-		sharings = append(sharings, sharing)
 	}
-	return sharings
+	return peers
 }
 
 // GatewaysSharingGroups returns the transit gateways through which the rules of a VPC may name the groups of another.
 func GatewaysSharingGroups(r store.Reader, vpc, other string) (gateways []string) {
-	for _, s := range GroupSharings(r, vpc) {
-		if slices.Contains(s.VPCs, other) {
-			gateways = append(gateways, s.Attachment.Gateway)
+	for _, peer := range TransitPeers(r, vpc) {
+		if peer.VPC == other && peer.Groups {
+			gateways = append(gateways, peer.Attachment.Gateway)
 		}
 	}
 	return gateways

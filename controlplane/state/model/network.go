@@ -187,6 +187,9 @@ type SecurityRule struct {
 	IPv6CIDR netip.Prefix `since:"9"` // instead of CIDR
 }
 
+// KindApplicationBalancer is the Kind of the network interfaces of an Application Load Balancer.
+const KindApplicationBalancer = "load_balancer"
+
 // Interface is an ENI.
 type Interface struct {
 	ID string

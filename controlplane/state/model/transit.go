@@ -18,12 +18,13 @@ type TransitGateway struct {
 	AssociationTable, PropagationTable string
 	// GroupReferences lets security groups name the groups of other attached VPCs.
 	GroupReferences bool
+	DNS             bool // the public names of each attached VPC resolve to private addresses in the others
 	Created         time.Time
 	Tags            Tags
 
 	// These options are only stored.
-	AutoAccept, DNS, ECMP bool
-	Blocks                []netip.Prefix
+	AutoAccept, ECMP, Multicast bool
+	Blocks                      []netip.Prefix
 }
 
 // TransitAttachment connects a VPC or a VPN connection to a transit gateway.
@@ -40,8 +41,9 @@ type TransitAttachment struct {
 	// The remaining fields are for a VPC.
 	Subnets         []TransitSubnet // at most one in each zone; the gateway sends its packets through the first
 	GroupReferences bool            // the VPC's inbound rules may name the groups of other VPCs, and theirs may name its groups
-	// These options are only stored. Every attachment behaves as in appliance mode.
-	DNS, ApplianceMode bool
+	DNS             bool            // the same for public names
+	// These options are only stored. Every attachment behaves as in appliance mode, and carries only IPv4.
+	ApplianceMode, IPv6 bool
 }
 
 // IsVPC reports whether the attachment is that of a VPC, and not of a VPN connection.

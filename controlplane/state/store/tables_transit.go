@@ -33,5 +33,5 @@ func transitInterfaces(a *model.TransitAttachment) (interfaces []string) {
 
 func init() {
 	removeWithAccount(Data,
-		inIndex(TransitGatewaysByAccount).listedAs("transit gateways"), inIndex(TransitAttachmentsByAccount), inIndex(TransitTablesByAccount))
+		inIndex(TransitGatewaysByAccount).listedAs("Transit gateways"), inIndex(TransitAttachmentsByAccount), inIndex(TransitTablesByAccount))
 }

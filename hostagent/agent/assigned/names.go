@@ -1,6 +1,8 @@
 package assigned
 
 import (
+	"slices"
+
 	"google.golang.org/protobuf/proto"
 
 	"github.com/micacloud/mica/proto/agentpb"
@@ -55,33 +57,34 @@ func (a *Set) Names(vpcID string, since uint64) (removed, added []*agentpb.Name,
 }
 
 // namesIn returns those DNS names of the interface n that resolve inside the VPC v. If v is the interface's own VPC,
-// all its names do. If v is connected to that VPC by a peering, only the public names do, and only if the peering
-// allows it.
+// all its names do. If v is connected to that VPC, only the public names do, and only if the connection allows it.
 func namesIn(v *agentpb.VPC, n *agentpb.Neighbour) (out []*agentpb.Name) {
 	switch {
 	case n == nil || !v.GetFlat() || !v.GetDnsSupport():
 		return nil
 	case n.VpcId == v.Id:
 		return n.Names
+	case !resolvesPublicNames(v, n.VpcId):
+		return nil
 	}
 
-	for _, p := range v.Peerings {
-		if p.VpcId != n.VpcId || !p.Names {
+	for _, name := range n.Names {
+		if name.PublicName == "" {
 			continue
 		}
-		for _, name := range n.Names {
-			if name.PublicName == "" {
-				continue
-			}
-			public := &agentpb.Name{Ip: name.Ip, PublicName: name.PublicName}
-			if name.Ipv6Resource == name.PublicName { // a dual-stack load balancer has the same name for IPv4 and IPv6
-				public.Ipv6Resource, public.Ipv6 = name.Ipv6Resource, name.Ipv6
-			}
-			out = append(out, public)
+		public := &agentpb.Name{Ip: name.Ip, PublicName: name.PublicName}
+		if name.Ipv6Resource == name.PublicName { // a dual-stack load balancer has the same name for IPv4 and IPv6
+			public.Ipv6Resource, public.Ipv6 = name.Ipv6Resource, name.Ipv6
 		}
-		break
+		out = append(out, public)
 	}
 	return out
+}
+
+// resolvesPublicNames reports whether a peering or a transit gateway lets v resolve the public names of another VPC.
+func resolvesPublicNames(v *agentpb.VPC, other string) bool {
+	return slices.ContainsFunc(v.Peerings, func(p *agentpb.Peering) bool { return p.VpcId == other && p.Names }) ||
+		slices.ContainsFunc(v.TransitPeers, func(p *agentpb.TransitPeer) bool { return p.VpcId == other && p.Names })
 }
 
 // VPCWithNames returns the VPC with the given ID, and adds the DNS names of its interfaces on this host, which the DHCP

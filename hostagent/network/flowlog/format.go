@@ -21,7 +21,22 @@ type Interface struct {
 	Addresses []netip.Addr   // all private IPv4 addresses and IPv6 addresses
 	Prefixes  []netip.Prefix // whole IPv6 ranges that are assigned to the interface, each a /80
 	VPCBlocks []netip.Prefix // the CIDR blocks of the interface's VPC
+	Routes    []Route        // those of its subnet
 }
+
+// Route says which way the packets for a block leave.
+type Route struct {
+	To   netip.Prefix
+	Path string
+}
+
+// The values of the field "traffic-path", as on EC2.
+const (
+	PathInVPC      = "1" // to a resource in the VPC, which includes the interface of a NAT gateway or a transit gateway
+	PathVPNGateway = "3"
+	PathPeering    = "4"
+	PathInternet   = "8"
+)
 
 // The values of the fields "action" and "log-status", as on EC2.
 const (
@@ -178,18 +193,24 @@ func (i *Interface) hasAddress(a netip.Addr) bool {
 	return a == i.Primary
 }
 
-// trafficPath returns the field "traffic-path" of outgoing traffic: 1 for a destination in the VPC, and 8 for the
-// internet gateway.
+// trafficPath returns the field "traffic-path" of outgoing traffic.
 func (i *Interface) trafficPath(k recordKey) string {
 	if !k.Egress {
 		return ""
 	}
 	for _, p := range i.VPCBlocks {
 		if p.Contains(k.Dst.Addr()) {
-			return "1"
+			return PathInVPC
 		}
 	}
-	return "8"
+
+	best := Route{Path: PathInternet}
+	for _, r := range i.Routes {
+		if r.To.Contains(k.Dst.Addr()) && r.To.Bits() > best.To.Bits() {
+			best = r
+		}
+	}
+	return best.Path
 }
 
 // String formats the key for people to read.

@@ -5,6 +5,7 @@ import (
 	"net/netip"
 	"path/filepath"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -78,7 +79,36 @@ func loggedInterface(set *assigned.Set, b *agentpb.Boot, n *agentpb.Interface) f
 			i.VPCBlocks = append(i.VPCBlocks, p)
 		}
 	}
+	i.Routes = loggedRoutes(set.VPC(n.VpcId), n.SubnetId)
 	return i
+}
+
+// loggedRoutes returns a subnet's routes, with what flow logs call their targets.
+func loggedRoutes(v *agentpb.VPC, subnet string) (routes []flowlog.Route) {
+	for _, s := range slices.Concat(v.GetSubnets(), v.GetIpv6OnlySubnets()) {
+		if s.Id != subnet {
+			continue
+		}
+
+		for _, r := range slices.Concat(s.Routes, s.Ipv6Routes) {
+			if to, err := netip.ParsePrefix(r.Destination); err == nil {
+				routes = append(routes, flowlog.Route{To: to, Path: trafficPath(v, r.Target)})
+			}
+		}
+	}
+	return routes
+}
+
+func trafficPath(v *agentpb.VPC, target string) string {
+	switch {
+	case target == v.GetGatewaySubnet().GetLeg().GetId():
+		return flowlog.PathVPNGateway
+	case strings.HasPrefix(target, "eni-"):
+		return flowlog.PathInVPC
+	case strings.HasPrefix(target, "pcx-"):
+		return flowlog.PathPeering
+	}
+	return flowlog.PathInternet
 }
 
 // logFlows writes a VPC's flow logs until ctx ends. It then also writes the records whose interval is not over yet.

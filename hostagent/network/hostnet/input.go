@@ -158,7 +158,9 @@ func (r *parser) vpc(v *agentpb.VPC) *plan.VPC {
 	}
 	r.addGatewaySubnet(out, v.GatewaySubnet)
 	for _, p := range v.TransitPeers {
-		out.TransitPeers = append(out.TransitPeers, plan.TransitPeer{VPC: p.VpcId, CIDRs: r.prefixes(p.VpcId, p.Cidrs), Legs: p.Legs})
+		if p.Groups {
+			out.TransitPeers = append(out.TransitPeers, plan.TransitPeer{VPC: p.VpcId, CIDRs: r.prefixes(p.VpcId, p.Cidrs), Legs: p.Legs})
+		}
 	}
 	for _, l := range v.Acls {
 		out.ACLs = append(out.ACLs, r.acl(l))
@@ -175,7 +177,7 @@ func (r *parser) vpc(v *agentpb.VPC) *plan.VPC {
 }
 
 func (r *parser) subnet(s *agentpb.Subnet) plan.Subnet {
-	out := plan.Subnet{ID: s.Id, CIDR: r.prefix(s.Id, s.Cidr), VNI: int(s.Vni), ACL: s.Acl, Zone: s.Zone}
+	out := plan.Subnet{ID: s.Id, CIDR: r.prefix(s.Id, s.Cidr), VNI: int(s.Vni), ACL: s.Acl, Zone: s.Zone, TransitLegs: s.TransitLegs}
 
 	if s.PublicRoute && len(s.Routes) == 0 { // an older control plane sends PublicRoute instead of a route to the internet
 		out.Routes = []plan.SubnetRoute{plan.ToInternet()}

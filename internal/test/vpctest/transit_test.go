@@ -3,12 +3,17 @@ package vpctest
 import (
 	"fmt"
 	"net/netip"
+	"slices"
 	"testing"
 
+	"github.com/micacloud/mica/controlplane/compute/dispatch"
 	"github.com/micacloud/mica/controlplane/compute/reach"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/hostagent/agent/assigned"
 	"github.com/micacloud/mica/internal/aws/vpnconfig"
 	"github.com/micacloud/mica/internal/test/testkit"
+	"github.com/micacloud/mica/proto/agentpb"
 )
 
 var inCloud = netip.MustParsePrefix("10.0.0.0/8")
@@ -158,4 +163,65 @@ func TestVPNAtATransitGateway(t *testing.T) {
 		v.fromOffice(trustedDesk, v.near, dns): v.near.name,
 		v.fromOffice(trustedDesk, v.far, dns):  silence,
 	})
+}
+
+// TestACLBesideATransitGateway has a guest in the subnet of the gateway's interface. Its packets to the gateway pass both
+// directions of that subnet's ACL, and those from the gateway neither.
+func TestACLBesideATransitGateway(t *testing.T) {
+	t.Parallel()
+	c := emptyCloud(t)
+	c.addTransit("")
+	guarded, other := c.addSpoke("guarded", 1, 0), c.addSpoke("other", 2, 1)
+
+	const deny = `CreateNetworkAclEntry {"NetworkAclId":%q,"RuleNumber":1,"Egress":%t,"RuleAction":"deny","CidrBlock":"0.0.0.0/0",` +
+		`"Protocol":"%d","PortRange":{"From":%d,"To":%[4]d}}`
+	acl := store.NetworkACLsByVPC.First(c.rows(), guarded.subnet.vpc).ID
+	c.do(deny, acl, true, 17, dns.port)
+	c.do(deny, acl, false, 6, web.port)
+
+	r := &run{site: newSite(c)}
+	for host := range c.hosts {
+		c.placeTransit(host)
+		r.agree(fmt.Sprint("on host ", host), outcomes{
+			c.cellTo(guarded, other, dns): silence,
+			c.cellTo(guarded, other, web): silence,
+			c.cellTo(other, guarded, dns): guarded.name,
+			c.cellTo(other, guarded, web): guarded.name,
+		})
+	}
+
+	// A changed route changes which packets the ACL checks.
+	c.do(`DeleteRoute {"RouteTableId":%q,"DestinationCidrBlock":"0.0.0.0/0"}`, guarded.subnet.table)
+	r.apply()
+	c.route(guarded.subnet, other.subnet.block, c.viaTransit())
+	r.agree("with another route", outcomes{c.cellTo(guarded, other, dns): silence, c.cellTo(other, guarded, dns): guarded.name})
+}
+
+// TestNamesAcrossATransitGateway looks at the names that a host's resolver gets for a VPC whose guests are all elsewhere.
+func TestNamesAcrossATransitGateway(t *testing.T) {
+	t.Parallel()
+	c := emptyCloud(t)
+	c.addTransit("")
+	client, server := c.addSpoke("client", 1, 1), c.addSpoke("server", 2, 0)
+	c.placeTransit(0)
+
+	gateway := c.do(`CreateInternetGateway {}`).Get("InternetGateway.InternetGatewayId")
+	c.do(`AttachInternetGateway {"InternetGatewayId":%q,"VpcId":%q}`, gateway, server.subnet.vpc)
+	c.do(`ModifyVpcAttribute {"VpcId":%q,"EnableDnsHostnames":{"Value":true}}`, server.subnet.vpc)
+	c.do(`AssociateAddress {"AllocationId":%q,"NetworkInterfaceId":%q}`, c.allocate(), server.eni)
+
+	resolves := func() bool {
+		_, names, _, _ := assigned.FromItems(dispatch.FlatAssignments(c.rows(), hostID(client.host))).Names(client.subnet.vpc, 0)
+		return slices.ContainsFunc(names, func(n *agentpb.Name) bool {
+			return n.PublicName != "" && n.Ip == c.interfaceOf(server).PrivateIP.String()
+		})
+	}
+	if !resolves() {
+		t.Error("the server's public name does not resolve")
+	}
+
+	c.do(`ModifyTransitGateway {"TransitGatewayId":%q,"Options":{"DnsSupport":"disable"}}`, c.transit.id)
+	if resolves() {
+		t.Error("the name resolves without DNS support")
+	}
 }

@@ -219,8 +219,10 @@ type shownLink struct {
 	Address  string   `json:"address"`  // of the first tunnel
 	Networks []string `json:"networks"` // the static routes
 	BGP      bool     `json:"bgp"`
-	Up       bool     `json:"up"`               // at least one tunnel is up
-	Reason   string   `json:"reason,omitempty"` // why the first tunnel is down, if none is up
+	// TransitGateway has the routes of a connection that is attached to it.
+	TransitGateway string `json:"transit_gateway,omitempty"`
+	Up             bool   `json:"up"`               // at least one tunnel is up
+	Reason         string `json:"reason,omitempty"` // why the first tunnel is down, if none is up
 }
 
 func shownLinkOf(c *gen.VpnConnection) shownLink {
@@ -230,6 +232,8 @@ func shownLinkOf(c *gen.VpnConnection) shownLink {
 		Tunnel:   cmp.Or(client.Tag(c.Tags, vpnconfig.TagTunnel), vpnconfig.IPsec),
 		Networks: []string{},
 		BGP:      !ptr.Val(ptr.Val(c.Options).StaticRoutesOnly),
+
+		TransitGateway: ptr.Val(c.TransitGatewayId),
 	}
 	for _, route := range c.Routes {
 		link.Networks = append(link.Networks, ptr.Val(route.DestinationCidrBlock))
@@ -257,6 +261,9 @@ func vpnLinksCommand() *cobra.Command {
 		return cli.Result(cmd, links, err, func() {
 			cli.Table(cmd, links, cli.Row{"Name", "ID", "Tunnel", "Address", "Networks", "State"}, func(l shownLink) cli.Row {
 				networks := cli.Either(l.BGP, "from BGP", strings.Join(l.Networks, " "))
+				if l.TransitGateway != "" {
+					networks = "routed by " + l.TransitGateway
+				}
 				state := cli.WithReason(cli.Either(l.Up, "up", "down"), l.Reason)
 				return cli.Row{cli.Printable(l.Name), l.ID, l.Tunnel, l.Address, networks, cli.Printable(state)}
 			})

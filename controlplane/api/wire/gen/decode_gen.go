@@ -2733,7 +2733,7 @@ func (v *CreateTransitGatewayVpcAttachmentRequestOptions) DecodeQuery(d *query.D
 		case "SecurityGroupReferencingSupport":
 			v.SecurityGroupReferencingSupport = d.Enum(k, valuesSecurityGroupReferencingSupportValue)
 		case "Ipv6Support":
-			d.Default(k, "disable")
+			v.Ipv6Support = d.Enum(k, valuesIpv6SupportValue)
 		case "ApplianceModeSupport":
 			v.ApplianceModeSupport = d.Enum(k, valuesApplianceModeSupportValue)
 		default:
@@ -11159,7 +11159,7 @@ func (v *ModifyTransitGatewayVpcAttachmentRequestOptions) DecodeQuery(d *query.D
 		case "SecurityGroupReferencingSupport":
 			v.SecurityGroupReferencingSupport = d.Enum(k, valuesSecurityGroupReferencingSupportValue)
 		case "Ipv6Support":
-			d.Default(k, "disable")
+			v.Ipv6Support = d.Enum(k, valuesIpv6SupportValue)
 		case "ApplianceModeSupport":
 			v.ApplianceModeSupport = d.Enum(k, valuesApplianceModeSupportValue)
 		default:
@@ -13952,7 +13952,7 @@ func (v *TransitGatewayRequestOptions) DecodeQuery(d *query.Decoder, n *query.No
 		case "SecurityGroupReferencingSupport":
 			v.SecurityGroupReferencingSupport = d.Enum(k, valuesSecurityGroupReferencingSupportValue)
 		case "MulticastSupport":
-			d.Default(k, "disable")
+			v.MulticastSupport = d.Enum(k, valuesMulticastSupportValue)
 		case "TransitGatewayCidrBlocks":
 			v.TransitGatewayCidrBlocks = []string{}
 			for k := range d.Items(k, "") {
@@ -14456,6 +14456,8 @@ var valuesInternetGatewayBlockMode = []string{"off", "block-bidirectional", "blo
 
 var valuesInternetGatewayExclusionMode = []string{"allow-bidirectional", "allow-egress"}
 
+var valuesIpv6SupportValue = []string{"enable", "disable"}
+
 var valuesKeyFormat = []string{"pem", "ppk"}
 
 var valuesKeyType = []string{"rsa", "ed25519"}
@@ -14483,6 +14485,8 @@ var valuesLogDestinationType = []string{"cloud-watch-logs", "s3", "kinesis-data-
 var valuesMarketType = []string{"spot", "capacity-block"}
 
 var valuesMetadataDefaultHttpTokensState = []string{"optional", "required", "no-preference"}
+
+var valuesMulticastSupportValue = []string{"enable", "disable"}
 
 var valuesNestedVirtualizationSpecification = []string{"enabled", "disabled"}
 

@@ -1824,6 +1824,7 @@ type CreateTransitGatewayVpcAttachmentRequest struct {
 type CreateTransitGatewayVpcAttachmentRequestOptions struct {
 	DnsSupport                      *string
 	SecurityGroupReferencingSupport *string
+	Ipv6Support                     *string
 	ApplianceModeSupport            *string
 }
 
@@ -7482,6 +7483,7 @@ type ModifyTransitGatewayVpcAttachmentRequest struct {
 type ModifyTransitGatewayVpcAttachmentRequestOptions struct {
 	DnsSupport                      *string
 	SecurityGroupReferencingSupport *string
+	Ipv6Support                     *string
 	ApplianceModeSupport            *string
 }
 
@@ -9929,6 +9931,7 @@ type TransitGatewayRequestOptions struct {
 	VpnEcmpSupport                  *string
 	DnsSupport                      *string
 	SecurityGroupReferencingSupport *string
+	MulticastSupport                *string
 	TransitGatewayCidrBlocks        []string
 }
 

@@ -22,7 +22,7 @@ var defaultTransitTables = []string{"AssociationDefaultRouteTableId", "Propagati
 
 func transitRenames() map[string]string {
 	paths := map[string]string{"Id": "TransitGatewayId", "EncryptionSupportState": "Options.EncryptionSupport.EncryptionState"}
-	for _, name := range slices.Concat(transitSwitches.Names(), defaultTransitTables, []string{"AmazonSideAsn", "TransitGatewayCidrBlocks"}) {
+	for _, name := range slices.Concat(transitSwitches.Names(), defaultTransitTables, []string{"AmazonSideAsn", "MulticastSupport", "TransitGatewayCidrBlocks"}) {
 		paths[name] = "Options." + name
 	}
 	return paths
@@ -37,7 +37,7 @@ var transitGateway = &provider.Provider{
 			slices.Concat(transitSwitches.Names(), defaultTransitTables, []string{"Description", "TransitGatewayCidrBlocks"})...),
 	},
 	Delete: provider.Op{Action: "ec2:DeleteTransitGateway"},
-	Fixed:  map[string]string{"MulticastSupport": "disable", "EncryptionSupport": "disable"},
+	Fixed:  map[string]string{"EncryptionSupport": "disable"},
 }
 
 func modifyTransitGateway(r *provider.Resource) {
@@ -91,7 +91,7 @@ func modifyAttachment(r *provider.Resource) {
 	found := r.Call("ec2:DescribeTransitGatewayVpcAttachments", Map{"TransitGatewayAttachmentIds": r.ID})
 	actual := found.List("TransitGatewayVpcAttachments.0.SubnetIds")
 
-	options := Map{"ApplianceModeSupport": "disable", "DnsSupport": "enable", "SecurityGroupReferencingSupport": "enable"}
+	options := Map{"ApplianceModeSupport": "disable", "DnsSupport": "enable", "Ipv6Support": "disable", "SecurityGroupReferencingSupport": "enable"}
 	maps.Copy(options, r.Props.Map("Options"))
 
 	r.Call("ec2:ModifyTransitGatewayVpcAttachment", Map{

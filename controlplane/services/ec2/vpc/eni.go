@@ -180,7 +180,7 @@ const kindNAT = "nat_gateway"
 const kindConnect = "ec2_instance_connect_endpoint"
 
 // kindALB is shown as "interface", as on EC2.
-const kindALB, kindNLB = "load_balancer", "network_load_balancer"
+const kindALB, kindNLB = model.KindApplicationBalancer, "network_load_balancer"
 
 func interfaceType(i *model.Interface) string {
 	if i.Kind == "" || i.Kind == kindALB || i.Kind == model.KindClientVPN {

@@ -321,6 +321,9 @@ func routeGatewayVPC(c *action.Call, id string) (string, error) {
 	if g, ok := resource.OwnedByID(store.VPNGateways)(c, id); ok {
 		return g.VPC, nil
 	}
+	if ids.Valid(ids.TransitGateway, id) {
+		return "", apierr.New("InvalidGatewayID.NotFound", "%s is the ID of a transit gateway. Use transitGatewayId instead of gatewayId.", id)
+	}
 	return "", apierr.New("InvalidGatewayID.NotFound", "The gateway ID '%s' does not exist", apierr.Clip(id))
 }
 

@@ -325,13 +325,24 @@ func sourceByID(c *action.Call, group *model.SecurityGroup, pair *gen.UserIdGrou
 	p := peeringBetween(c, group.VPC, source.VPC)
 	switch {
 	case !isPeered(c, group.VPC, source.VPC) && !sharesGroups(c, group.VPC, source.VPC):
-		return nil, otherNetwork()
+		return nil, unconnectedGroup(c, group.VPC, source.VPC)
 	case pair.VpcPeeringConnectionId != nil && *pair.VpcPeeringConnectionId != ptr.Val(p).ID:
 		return nil, apierr.New("InvalidVpcPeeringConnectionID.NotFound", "The vpcPeeringConnection ID '%s' does not exist", apierr.Clip(*pair.VpcPeeringConnectionId))
 	case pair.VpcId != nil && *pair.VpcId != source.VPC:
 		return nil, otherNetwork()
 	}
 	return source, nil
+}
+
+// unconnectedGroup returns the error for a rule that names a group of another VPC, although nothing allows that.
+func unconnectedGroup(r store.Reader, vpc, other string) error {
+	for x := range store.TransitAttachmentsByResource.All(r, vpc) {
+		if routerbox.AttachmentOf(r, x.Gateway, other) != nil {
+			return apierr.New("InvalidGroup.NotFound",
+				"The group is in %s. Enable SecurityGroupReferencingSupport for %s and for the attachments of both VPCs.", other, x.Gateway)
+		}
+	}
+	return otherNetwork()
 }
 
 func isPeered(r store.Reader, one, other string) bool {

@@ -23,7 +23,7 @@ func init() { standalone = append(standalone, (*API).registerTransitAttachments)
 
 func (a *API) registerTransitAttachments(r *wire.Registry[*action.Call]) {
 	create := wire.Spec{Name: "CreateTransitGatewayVpcAttachment", Resource: "+transit-gateway-attachment transit-gateway vpc subnet", Mutates: true}
-	create.Partial = "only IPv4; DNS support is only stored"
+	create.Partial = "IPv6 support is only stored"
 	wire.Handle(r, create, createVPCAttachment)
 	wire.Check(r, create.Name, checkCreateVPCAttachment)
 
@@ -73,6 +73,7 @@ func createVPCAttachment(c *action.Call, in *gen.CreateTransitGatewayVpcAttachme
 	setSwitch(&x.DNS, options.DnsSupport)
 	setSwitch(&x.GroupReferences, options.SecurityGroupReferencingSupport)
 	setSwitch(&x.ApplianceMode, options.ApplianceModeSupport)
+	setSwitch(&x.IPv6, options.Ipv6Support)
 
 	if err := addTransitSubnets(c, x, in.SubnetIds); err != nil {
 		return nil, err
@@ -159,6 +160,7 @@ func modifyVPCAttachment(c *action.Call, in *gen.ModifyTransitGatewayVpcAttachme
 	setSwitch(&x.DNS, options.DnsSupport)
 	setSwitch(&x.GroupReferences, options.SecurityGroupReferencingSupport)
 	setSwitch(&x.ApplianceMode, options.ApplianceModeSupport)
+	setSwitch(&x.IPv6, options.Ipv6Support)
 
 	// Removing first lets one request replace the subnet of a zone.
 	if err := removeTransitSubnets(c, x, in.RemoveSubnetIds); err != nil {
@@ -268,7 +270,7 @@ func toTransitVPCAttachment(x *model.TransitAttachment, state string) *gen.Trans
 		Options: &gen.TransitGatewayVpcAttachmentOptions{
 			DnsSupport:                      switchText(x.DNS),
 			SecurityGroupReferencingSupport: switchText(x.GroupReferences),
-			Ipv6Support:                     switchText(false),
+			Ipv6Support:                     switchText(x.IPv6),
 			ApplianceModeSupport:            switchText(x.ApplianceMode),
 		},
 	}

@@ -44,7 +44,7 @@ func init() { standalone = append(standalone, (*API).registerTransitGateways) }
 
 func (a *API) registerTransitGateways(r *wire.Registry[*action.Call]) {
 	create := wire.Spec{Name: "CreateTransitGateway", Resource: "+transit-gateway", Mutates: true}
-	create.Partial = "only IPv4; no multicast; DNS support, ECMP and CIDR blocks are only stored"
+	create.Partial = "multicast support, ECMP and CIDR blocks are only stored"
 	wire.Handle(r, create, a.createTransitGateway)
 	wire.Check(r, create.Name, resource.Parses(parseTransitGateway))
 
@@ -86,6 +86,7 @@ func parseTransitGateway(in *gen.CreateTransitGatewayRequest) (*model.TransitGat
 	setSwitch(&g.AutoAccept, options.AutoAcceptSharedAttachments)
 	setSwitch(&g.DNS, options.DnsSupport)
 	setSwitch(&g.ECMP, options.VpnEcmpSupport)
+	setSwitch(&g.Multicast, options.MulticastSupport)
 	setSwitch(&g.GroupReferences, options.SecurityGroupReferencingSupport)
 
 	if err := changeTransitBlocks(g, options.TransitGatewayCidrBlocks, nil); err != nil {
@@ -313,7 +314,7 @@ func toTransitOptions(g *model.TransitGateway) *gen.TransitGatewayOptions {
 		VpnEcmpSupport:                  switchText(g.ECMP),
 		DnsSupport:                      switchText(g.DNS),
 		SecurityGroupReferencingSupport: switchText(g.GroupReferences),
-		MulticastSupport:                switchText(false),
+		MulticastSupport:                switchText(g.Multicast),
 		EncryptionSupport:               &gen.EncryptionSupport{EncryptionState: new("disabled")},
 	}
 	for _, block := range g.Blocks {

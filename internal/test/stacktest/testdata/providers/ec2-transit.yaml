@@ -19,7 +19,7 @@ Cases:
         VpnEcmpSupport: disable
         TransitGatewayCidrBlocks: [10.99.0.0/24]
       - {TransitGatewayCidrBlocks: [10.98.0.0/24]}
-      - {AmazonSideAsn: 64600, MulticastSupport: disable}
+      - {AmazonSideAsn: 64600, MulticastSupport: enable}
     Untested:
       AssociationDefaultRouteTableId: &circular a table of the gateway would depend on the gateway
       PropagationDefaultRouteTableId: *circular
@@ -30,7 +30,7 @@ Cases:
     Ref: tgw-attach-\w+
     Changes:
       - {Tags: *tags, SubnetIds: [!Ref B]}
-      - {Options: &options {ApplianceModeSupport: enable, DnsSupport: disable, SecurityGroupReferencingSupport: disable}}
+      - {Options: &options {ApplianceModeSupport: enable, DnsSupport: disable, Ipv6Support: enable, SecurityGroupReferencingSupport: disable}}
       - {TransitGatewayId: !Ref Hub2}
       - &otherVpc {VpcId: !Ref Vpc2, SubnetIds: [!Ref C]}
 
