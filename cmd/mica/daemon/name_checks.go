@@ -174,14 +174,16 @@ func geolocationChecks(v store.View, now time.Time) []doctor.Check {
 		if !source.Built.IsZero() && now.Sub(source.Built) > oldDatabase {
 			check.Status = doctor.Warn
 			check.Detail = fmt.Sprintf("the database %q is from %s", source.File, source.Built.Format(time.DateOnly))
-			check.Fix = "import a current database with `mica geolocation import`"
 		}
 	}
 
 	if _, err := geolocation.Table(v); err != nil {
 		check.Status = doctor.Fail
 		check.Detail = fmt.Sprintf("this server cannot use the data, so it treats every client's location as unknown: %v", err)
-		check.Fix = "import the files again with `mica geolocation import`"
+	}
+
+	if check.Status != doctor.Pass {
+		check.Fix = "import current files with `mica geolocation import`"
 	}
 	return []doctor.Check{check}
 }

@@ -38,7 +38,13 @@ func City(p geo.Place) Record {
 // Database returns a database with a record for each network. The networks must not overlap.
 func Database(t testing.TB, networks map[string]Record) []byte {
 	t.Helper()
-	tree, err := mmdbwriter.New(mmdbwriter.Options{DatabaseType: "Test-City", BuildEpoch: Built, IncludeReservedNetworks: true})
+	return DatabaseBuiltAt(t, Built, networks)
+}
+
+// DatabaseBuiltAt is Database with another time than Built.
+func DatabaseBuiltAt(t testing.TB, built int64, networks map[string]Record) []byte {
+	t.Helper()
+	tree, err := mmdbwriter.New(mmdbwriter.Options{DatabaseType: "Test-City", BuildEpoch: built, IncludeReservedNetworks: true})
 	require.NoError(t, err)
 
 	for cidr, record := range networks {

@@ -49,7 +49,7 @@ var routingMutants = []mutant{
 	{"a route back through a router hides the next hop", "netplane/plan/filter.go",
 		`"-m realm --realm %#x/0xffff"`, `"-m realm --realm %#x"`},
 	{"the analysis wants the reply on the request's route", "controlplane/compute/reach/reply.go",
-		"if router == nil || router.ID == l.to.ID", "if true || router.ID == l.to.ID"},
+		"if router == nil || slices.Contains(senders", "if true || slices.Contains(senders"},
 	{"a router lets the replies of any connection pass", "netplane/plan/router.go",
 		`matchReply+" "+matchLabel(labels.sent)+" -j ACCEPT"`, `matchReply+" -j ACCEPT"`},
 	{"a router's connections stay behind in a migration", "netplane/plan/state.go",
