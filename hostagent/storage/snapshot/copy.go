@@ -9,14 +9,19 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Copy creates a snapshot with the same content as its parent. The two share their blocks and their encryption key.
+// Copy creates a snapshot with the same content as its parent, including the UEFI variables and the TPM state.
+// The two share their blocks and their encryption key.
 func (m *Maker) Copy(ctx context.Context, s *agentpb.Snapshot, key []byte) (stored int64, err error) {
 	return m.copied(ctx, s.Id, key, func(line *repository.Lineage) (*repository.Manifest, error) {
 		of, err := line.Manifest(ctx, s.Parent)
 		if err != nil {
 			return nil, err
 		}
-		return line.Write(ctx, repository.WriteOptions{Snapshot: s.Id, Parent: s.Parent, Size: of.Size}, unchanged{})
+		firmware, err := line.Files(ctx, s.Parent)
+		if err != nil {
+			return nil, err
+		}
+		return line.Write(ctx, repository.WriteOptions{Snapshot: s.Id, Parent: s.Parent, Size: of.Size, Files: firmware}, unchanged{})
 	})
 }
 
@@ -30,7 +35,14 @@ func (m *Maker) Reencrypt(ctx context.Context, s *agentpb.Snapshot, key []byte, 
 		if err != nil {
 			return nil, err
 		}
-		return line.Write(ctx, repository.WriteOptions{Snapshot: s.Id, Size: disk.Size(), Progress: func(at int64) { progress(int(at * 100 / disk.Size())) }}, whole{disk})
+		firmware, err := from.Files(ctx, s.Source)
+		if err != nil {
+			return nil, err
+		}
+
+		options := repository.WriteOptions{Snapshot: s.Id, Size: disk.Size(), Files: firmware}
+		options.Progress = func(at int64) { progress(int(at * 100 / disk.Size())) }
+		return line.Write(ctx, options, whole{disk})
 	})
 }
 
