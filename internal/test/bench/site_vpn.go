@@ -58,7 +58,12 @@ func (t *teardown) run() {
 
 // siteLinkRate compares TCP throughput, in GiB per second, between the guests of two sites that are linked by WireGuard
 // with that between their hosts through plain WireGuard. Both use the kernel's WireGuard, or else wireguard-go.
-func siteLinkRate(ctx context.Context, quick bool) (ours, baseline float64, err error) {
+// limit is the rate of the line between the sites, as tc writes it. Without one, the processors are the limit.
+func siteLinkRate(limit string) func(context.Context, bool) (float64, float64, error) {
+	return func(ctx context.Context, quick bool) (float64, float64, error) { return measureSiteLink(ctx, quick, limit) }
+}
+
+func measureSiteLink(ctx context.Context, quick bool, limit string) (ours, baseline float64, err error) {
 	var undo teardown
 	defer undo.run()
 	ctx, cancel := context.WithCancel(ctx)
@@ -67,6 +72,12 @@ func siteLinkRate(ctx context.Context, quick bool) (ours, baseline float64, err 
 	sites, err := connectSites(ctx, &undo)
 	if err != nil {
 		return 0, 0, err
+	}
+	if limit != "" {
+		shape := fmt.Sprintf("tc -n %s qdisc add dev eth0 root tbf rate %s burst 128kb latency 20ms", sites[0].host, limit)
+		if err := command(ctx, "sh", "-c", shape); err != nil {
+			return 0, 0, err
+		}
 	}
 
 	var guests [2]string

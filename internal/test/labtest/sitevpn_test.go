@@ -33,6 +33,7 @@ func TestSiteToSiteVPN(t *testing.T) {
 		steps := []linkStep{{"rules apply", l.rulesApply}, {"the agents are killed", l.withoutAgents}, {"a host is lost", l.hostIsLost}}
 		if engine == "ipsec" { // WireGuard needs three minutes to notice a silent peer
 			steps = append(steps, linkStep{"the link is cut", l.linkIsCut}, linkStep{"flow logs", l.flowsAreLogged})
+			steps = append(steps, linkStep{"a transit gateway", l.throughTransitGateway})
 		}
 
 		for _, step := range append(steps, linkStep{"the link is deleted", l.unlink}) {
@@ -253,6 +254,37 @@ func (l *linkedSites) flowsAreLogged(t *testing.T) {
 		testkit.Wait(t, deadline, "a flow log record with"+record, func() bool {
 			return strings.Contains(l.office.logs(t, "FilterLogEvents"), l.home.private+record)
 		})
+	}
+}
+
+// throughTransitGateway moves the office's connection from its virtual private gateway to a transit gateway. The tunnel
+// keeps its address and its key, so the home needs no change.
+func (l *linkedSites) throughTransitGateway(t *testing.T) {
+	const home = "10.1.0.0/16"
+	office := l.office
+	connection := member(office.ask(t, "DescribeVpnConnections", "Filter.1.Name", "state", "Filter.1.Value.1", "available"), "vpnConnectionId")
+	for _, block := range []string{home, "10.77.0.0/16"} {
+		office.ask(t, "DeleteVpnConnectionRoute", "VpnConnectionId", connection, "DestinationCidrBlock", block)
+	}
+
+	created := office.ask(t, "CreateTransitGateway")
+	gateway, table := member(created, "transitGatewayId"), member(created, "associationDefaultRouteTableId")
+	office.ask(t, "CreateTransitGatewayVpcAttachment",
+		"TransitGatewayId", gateway, "VpcId", office.vpc, "SubnetIds.1", office.inVPC(t, "DescribeSubnets", "subnetId"))
+	office.ask(t, "CreateRoute",
+		"RouteTableId", office.inVPC(t, "DescribeRouteTables", "routeTableId"), "DestinationCidrBlock", home, "TransitGatewayId", gateway)
+
+	office.ask(t, "ModifyVpnConnection", "VpnConnectionId", connection, "TransitGatewayId", gateway)
+	attachments := office.ask(t, "DescribeTransitGatewayAttachments", "Filter.1.Name", "resource-id", "Filter.1.Value.1", connection)
+	office.ask(t, "CreateTransitGatewayRoute", "TransitGatewayRouteTableId", table, "DestinationCidrBlock", home,
+		"TransitGatewayAttachmentId", member(attachments, "transitGatewayAttachmentId"))
+
+	l.awaitBothDirections(t)
+	if l.home.connects(t, office.private, 80) {
+		t.Error("the home has reached a port that the office's security group does not allow")
+	}
+	if out := office.run(t, "explain", "path", l.home.private, office.guest.ID, "--port", "7"); !strings.Contains(out, table) {
+		t.Errorf("the path does not name the gateway's table:\n%s", out)
 	}
 }
 
