@@ -34,7 +34,7 @@ func declaredPages(t *testing.T) (pages []declaredPage) {
 }
 
 // needRealGuests are the pages for which a simulated cloud has no resource. The named tests inspect them.
-var needRealGuests = map[string]string{"Backup": "TestConsoleWithARealGuest"}
+var needRealGuests = map[string]string{"Backup": "TestConsoleWithARealGuest", "Site": "TestConsoleConnectsSites"}
 
 // TestConsoleIsAccessible visits every address of the registry. It checks each page with axe in both themes, and at the
 // widths of a laptop and a phone. A page about a resource must be linked from the search results or from another page.
@@ -175,7 +175,10 @@ instance, image = %q, %q
 of = lambda service: boto3.client(service, endpoint_url=os.environ["MICA_ENDPOINT"])
 named = lambda kind: [{"ResourceType": kind, "Tags": [{"Key": "Name", "Value": "demo"}]}]
 ec2.create_key_pair(KeyName="demo")
-ec2.create_transit_gateway(TagSpecifications=named("transit-gateway"))
+hub = ec2.create_transit_gateway(TagSpecifications=named("transit-gateway"))["TransitGateway"]["TransitGatewayId"]
+ec2.create_transit_gateway_route_table(TransitGatewayId=hub, TagSpecifications=named("transit-gateway-route-table"))
+subnet = ec2.describe_subnets()["Subnets"][0]
+ec2.create_transit_gateway_vpc_attachment(TransitGatewayId=hub, VpcId=subnet["VpcId"], SubnetIds=[subnet["SubnetId"]])
 ec2.allocate_address(TagSpecifications=named("elastic-ip"))
 of("s3").create_bucket(Bucket="demo", CreateBucketConfiguration={"LocationConstraint": ec2.meta.region_name})
 for key, size in (("small.txt", 900), ("large.bin", 3 << 20), ("photos/cat.jpg", 40 << 10)):

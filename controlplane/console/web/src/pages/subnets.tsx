@@ -21,7 +21,7 @@ function row(v: Vpc, s: Subnet): Row {
 export const Subnets = (): VNode => (
   <List
     main byName title={w.subnets} none={w.noSubnets} create={[createSubnetForm]}
-    columns={[["Name"], ["CIDR block", "p2"], ["Available IPs", "num p2"], ["Route targets", "p2"], ["VPC", "p3"], ["Zone", "p2"]]}
+    columns={[["Name"], ["CIDR block", "p2"], ["Available IPs", "num p2"], ["Route targets", "long p2"], ["VPC", "p3"], ["Zone", "p2"]]}
     load={async (region) => (await networksOf(region)).flatMap((v) => v.subnets.map((s) => row(v, s)))}
   />
 );

@@ -364,7 +364,7 @@ export const pages: readonly Page[] = [
   }),
   page({
     title: "Transit gateways", addresses: ["/network/transit-gateways"], group: "Advanced network",
-    keywords: "tgw hub spoke attachments", finds: ["transitGateways"], command: "DescribeTransitGateways",
+    keywords: "tgw hub spoke attachments", finds: ["transitGateways", "transitTables"], command: "DescribeTransitGateways",
     manual: "how-to/transit-gateways",
     view: async () => (await import("../pages/transit.tsx")).TransitGateways,
   }),

@@ -83,6 +83,7 @@ export const finders = {
   vpnEndpoints: networkPages("Client VPN endpoint", "clientVpn", "description", "dnsName"),
   vpnConnections: networkPages("VPN connection", "siteVpn"),
   transitGateways: networkPages("transit gateway", "transit", "description"),
+  transitTables: networkPages("transit gateway route table", "transitTable"),
   endpointServices: ec2Kind("endpoint service", ["DescribeVpcEndpointServiceConfigurations", "serviceConfigurationSet", "serviceId"], ["serviceName"]),
   endpoints: regional("endpoint", (r) => describe(r, "endpoint", { "vpc-endpoint-type": "Interface" }), (x) => fromNode(x.node, x.id, ["serviceName"])),
   mirrorSessions: networkKind("mirror session", "mirrorSession"),
