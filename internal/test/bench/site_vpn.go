@@ -60,7 +60,9 @@ func (t *teardown) run() {
 // with that between their hosts through plain WireGuard. Both use the kernel's WireGuard, or else wireguard-go.
 // limit is the rate of the line between the sites, as tc writes it. Without one, the processors are the limit.
 func siteLinkRate(limit string) func(context.Context, bool) (float64, float64, error) {
-	return func(ctx context.Context, quick bool) (float64, float64, error) { return measureSiteLink(ctx, quick, limit) }
+	return func(ctx context.Context, quick bool) (float64, float64, error) {
+		return measureSiteLink(ctx, quick, limit)
+	}
 }
 
 func measureSiteLink(ctx context.Context, quick bool, limit string) (ours, baseline float64, err error) {
