@@ -18,12 +18,17 @@ func TestEveryFieldReachesThePlan(t *testing.T) {
 	eachField(t, &agentpb.Interface{}, r.iface, "vpc_id", "device_index", "attachment", "detach", "lan", "ipv6_lan_ids")
 	eachField(t, &agentpb.Remote{}, r.remote, "vpc_id")
 	eachField(t, &agentpb.Subnet{}, r.subnet)
-	eachField(t, &agentpb.VPC{}, r.vpc, "domain", "names", "flat", "dhcp", "public_domain", "zones", "region", "cloud_domains")
+	eachField(t, &agentpb.VPC{}, r.vpc, "domain", "names", "flat", "dhcp", "public_domain", "zones", "region", "cloud_domains", "transit_peers")
 	eachField(t, &agentpb.Group{}, r.group, "vpc_id", "flat")
 	eachField(t, &agentpb.ACL{}, r.acl)
 	eachField(t, &agentpb.PrefixList{}, r.list)
 	eachField(t, &agentpb.Rule{Protocol: 6}, func(m *agentpb.Rule) any { return r.group(&agentpb.Group{Rules: []*agentpb.Rule{m}}) })
 	eachField(t, &agentpb.ACLEntry{Protocol: 6}, func(m *agentpb.ACLEntry) any { return r.acl(&agentpb.ACL{Entries: []*agentpb.ACLEntry{m}}) })
+
+	// A VPC's transit peer reaches the plan only if it shares its groups.
+	withPeer := func(m *agentpb.TransitPeer) any { return r.vpc(&agentpb.VPC{TransitPeers: []*agentpb.TransitPeer{m}}) }
+	eachField(t, &agentpb.TransitPeer{}, withPeer, "vpc_id", "cidrs", "legs", "names")
+	eachField(t, &agentpb.TransitPeer{Groups: true}, withPeer, "groups", "names")
 }
 
 func eachField[M proto.Message, V any](t *testing.T, base M, read func(M) V, elsewhere ...string) {
