@@ -82,10 +82,12 @@ func (r *accessOf) indirectIDs(in wire.Input) (out []string) {
 		if v := ownRow(r, store.VPCs, ptr.Val(in.VpcId)); v != nil && ptr.Val(in.VpcEndpointType) == "Interface" && len(in.SecurityGroupIds) == 0 {
 			out, _ = r.api.network.ResolveGroups(r.Call, v.ID, nil, nil) // the default group; the handler reports the error
 		}
+		out = append(out, configuredSubnets(in.SubnetConfigurations)...)
 	case *gen.ModifyVpcEndpointRequest:
-		for _, s := range in.SubnetConfigurations {
-			out = append(out, ptr.Val(ptr.Val(s).SubnetId))
-		}
+		out = configuredSubnets(in.SubnetConfigurations)
+	case *gen.ModifyTransitGatewayRequest:
+		options := ptr.Val(in.Options)
+		out = append(out, ptr.Val(options.AssociationDefaultRouteTableId), ptr.Val(options.PropagationDefaultRouteTableId))
 	case *gen.ModifyTrafficMirrorFilterRuleRequest:
 		out = append(out, ptr.Val(ownRow(r, store.MirrorRules, ptr.Val(in.TrafficMirrorFilterRuleId))).Filter)
 	case *gen.DeleteTrafficMirrorFilterRuleRequest:
@@ -129,6 +131,13 @@ func (r *accessOf) snapshotSources(in *gen.CreateSnapshotsRequest) []*model.Volu
 	}
 	chosen, _ := chosenVolumes(r.Call, i, in.InstanceSpecification) // the handler reports the error
 	return chosen
+}
+
+func configuredSubnets(configurations []*gen.SubnetConfiguration) (out []string) {
+	for _, c := range configurations {
+		out = append(out, ptr.Val(ptr.Val(c).SubnetId))
+	}
+	return out
 }
 
 func mappedSnapshots(mappings []*gen.BlockDeviceMapping) (out []string) {
