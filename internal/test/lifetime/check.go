@@ -29,6 +29,7 @@ func (o *Owner) check() {
 	o.checkVault()
 	o.checkFiles()
 	o.checkGateway()
+	o.checkNames()
 
 	if message, times := o.w.MostRepeated(); times > retriesAMinute {
 		o.fail(Settles, "%q was logged %d times in one minute", message, times)

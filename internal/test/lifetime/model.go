@@ -13,6 +13,7 @@ type expected struct {
 	snapshots map[string]*snapshot // by name
 	files     *disk                // the file system, or nil
 	gateway   *gateway             // or nil
+	names     *names               // or nil
 
 	keptDisks map[string]bool // the volumes that failovers have left, by ID
 

@@ -130,6 +130,7 @@ func init() { // the functions refer to the table
 		"restore-files":   {options: []string{"copy"}, weight: 2, calm: true, do: (*Owner).restoreFiles},
 
 		"link-networks": {weight: 2, calm: true, do: (*Owner).linkNetworks},
+		"publish-names": {weight: 2, calm: true, do: (*Owner).publishNames},
 
 		"put-object":     {weight: 4, whileAway: 1, do: (*Owner).putObject},
 		"encrypt-bucket": {options: []string{"kms"}, weight: 2, calm: true, do: (*Owner).encryptBucket},
