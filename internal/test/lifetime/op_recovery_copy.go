@@ -61,7 +61,9 @@ func (o *Owner) copyPoint(args []string) func() {
 		})
 		if ok {
 			saved := moment{id: path.Base(point), disks: maps.Clone(s.disks)}
-			o.awaitImage(args[1], &snapshot{moment: saved, of: s.of, isImage: true, copied: true, point: point, tpm: s.tpm})
+			copied := &snapshot{moment: saved, of: s.of, isImage: true, copied: true, point: point, tpm: s.tpm}
+			o.awaitImage(args[1], copied)
+			copied.began, copied.step = s.began, s.step // its data is as old as its original's
 		}
 	}
 }
