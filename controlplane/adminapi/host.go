@@ -59,6 +59,8 @@ type HostView struct {
 	Waits             string     // which change that the host has reported needs the operator's approval
 	Program           string     `json:",omitempty"` // the version of its agent, while that is connected
 	FullPools         []string   `json:",omitempty"` // the names of its pools that are nearly full
+	// SwapWarnings say what to change about its swap, if its memory ratio is above 1.
+	SwapWarnings []string `json:",omitempty"`
 	// Load is measured. It is nil while the host is down or reports no metrics.
 	Load *load.Load `json:",omitempty"`
 }

@@ -32,7 +32,7 @@ const (
 // ProblemSources returns the sources for the machines, the backups and the services.
 func (a *API) ProblemSources() []problem.Source {
 	own := []problem.Source{
-		a.downHostProblems, hostProblems, cephProblems, a.operatorJobProblems, a.unprotectedData, replicaProblems, a.Backups.ProblemSource,
+		a.downHostProblems, hostProblems, a.swapProblems, cephProblems, a.operatorJobProblems, a.unprotectedData, replicaProblems, a.Backups.ProblemSource,
 		a.Sites.ProblemSource,
 	}
 	return append(own, a.Services.Problems()...)

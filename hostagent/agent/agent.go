@@ -31,6 +31,7 @@ import (
 	"github.com/micacloud/mica/hostagent/guest/credits"
 	"github.com/micacloud/mica/hostagent/guest/guardian"
 	"github.com/micacloud/mica/hostagent/guest/migrate"
+	"github.com/micacloud/mica/hostagent/guest/overcommit"
 	"github.com/micacloud/mica/hostagent/guest/statuscheck"
 	"github.com/micacloud/mica/hostagent/host/firmware"
 	"github.com/micacloud/mica/hostagent/hypervisor"
@@ -84,6 +85,7 @@ type Agent struct {
 
 	statusChecks       *statuscheck.Monitor            // probes whether guests answer on the network
 	credits            credits.Ledger                  // the CPU time that burstable instances have saved up for later use
+	overcommit         *overcommit.Keeper              // protects a host that has promised more memory than it has; nil on a simulated host
 	unbootable         unbootableGuests                // the running guests whose firmware has found nothing to boot
 	passwords          passwordCache                   // the password last found on each Windows guest's console
 	cdPrompts          cdPrompts                       // remembers whose "press any key to boot from CD" prompt was answered
@@ -248,6 +250,7 @@ func New(cfg Config) (*Agent, error) {
 
 	a.statusChecks = a.newStatusChecks()
 	a.loadCredits()
+	a.setUpOvercommit()
 	a.snapshots, a.transfers, a.restoreSlots = newSnapshots(a), newTransfers(a), make(chan struct{}, maxConcurrentRestores)
 	if a.mover != nil {
 		a.mover.Repository, a.mover.Inbox = a.snapshots.sharedBlobs, a.snapshots.inbox
@@ -320,6 +323,9 @@ func (a *Agent) Run(ctx context.Context) {
 	wg.Go(func() { a.sampleLoad(ctx) })
 	wg.Go(func() { a.statusChecks.Run(ctx) })
 	wg.Go(func() { a.shareCPUs(ctx) })
+	if a.overcommit != nil {
+		wg.Go(func() { a.overcommit.Run(ctx) })
+	}
 	wg.Go(func() { a.servePeers(ctx) })
 	wg.Go(func() { a.relaySiteCopies(ctx) })
 	wg.Go(func() { a.consoleLoop.Run(ctx) })

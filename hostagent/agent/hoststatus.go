@@ -29,10 +29,11 @@ const (
 
 // hostStatus holds the inputs for the host's status report.
 type hostStatus struct {
-	wake       chan struct{}                     // makes watchHost check the status now
-	processor  atomic.Pointer[agentpb.Processor] // the CPU models available to guests, written by watchProcessor
-	failedLANs atomic.Pointer[[]string]          // the sorted IDs of the physical LANs that this host has lost, written by checkLANs
-	drives     atomic.Pointer[[]*agentpb.Drive]  // the drives' health, written by watchDrives
+	wake        chan struct{}                     // makes watchHost check the status now
+	processor   atomic.Pointer[agentpb.Processor] // the CPU models available to guests, written by watchProcessor
+	failedLANs  atomic.Pointer[[]string]          // the sorted IDs of the physical LANs that this host has lost, written by checkLANs
+	drives      atomic.Pointer[[]*agentpb.Drive]  // the drives' health, written by watchDrives
+	guestKilled atomic.Bool                       // the kernel has killed a guest for lack of memory since the last check
 
 	mu               sync.Mutex
 	unavailableSince time.Time // when the hypervisor became unavailable; zero while it is available
@@ -115,6 +116,10 @@ func (a *Agent) collectHostStatus(ctx context.Context) *agentpb.HostStatus {
 		s.Drives = *drives
 	}
 	if gauge, ok := a.cfg.Hypervisor.(hypervisor.MemoryGauge); ok {
+		if a.status.guestKilled.Swap(false) {
+			a.status.pressure.noteKill()
+		}
+		s.Swap = swapStatus()
 		s.MemoryPressure = a.status.pressure.observe(gauge.ReadMemory(), time.Now())
 	}
 
@@ -174,6 +179,9 @@ func worthReporting(old, now *agentpb.HostStatus) bool {
 		return true
 	}
 	if old.PeerCopies != now.PeerCopies || !slices.EqualFunc(old.Lans, now.Lans, func(a, b *agentpb.LANStatus) bool { return proto.Equal(a, b) }) {
+		return true
+	}
+	if !proto.Equal(old.Swap, now.Swap) {
 		return true
 	}
 	if old.MemoryPressure != now.MemoryPressure || !slices.EqualFunc(old.Drives, now.Drives, func(a, b *agentpb.Drive) bool { return proto.Equal(a, b) }) {

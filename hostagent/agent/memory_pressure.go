@@ -20,6 +20,12 @@ type memoryPressure struct {
 	// lasts, because the servers store each change.
 	reason string
 	since  time.Time // when the readings began to disagree with reason about whether memory is short; zero while they agree
+	killed bool      // the kernel has killed a guest during this pressure
+}
+
+// noteKill begins the pressure at once, because the kernel has killed a guest.
+func (p *memoryPressure) noteKill() {
+	*p = memoryPressure{reason: "the kernel has killed a guest for lack of memory", killed: true}
 }
 
 // observe takes a reading, and returns why the host is under pressure, or "".
@@ -27,6 +33,10 @@ func (p *memoryPressure) observe(m hypervisor.Memory, now time.Time) string {
 	found, wait := describeShortage(m, 1), pressureAfter
 	if p.reason != "" {
 		found, wait = describeShortage(m, 2), reliefAfter
+	}
+	// The kill itself has freed memory. The guest needs more than that to run again.
+	if p.killed && m.AvailableKiB < m.TotalKiB/5 {
+		found = p.reason
 	}
 
 	switch {

@@ -50,3 +50,22 @@ func TestMemoryPressure(t *testing.T) {
 		t.Errorf("without a measurement: %q", got)
 	}
 }
+
+func TestPressureAfterAKill(t *testing.T) {
+	var p memoryPressure
+	now := time.Now()
+	observe := func(availableMiB int64, span time.Duration) (reason string) {
+		for end := now.Add(span); !now.After(end); now = now.Add(statusInterval) {
+			reason = p.observe(hypervisor.Memory{TotalKiB: 32000 << 10, AvailableKiB: availableMiB << 10}, now)
+		}
+		return reason
+	}
+
+	p.noteKill()
+	if observe(16000, 0) == "" || observe(5000, time.Hour) == "" {
+		t.Error("the pressure has ended too early")
+	}
+	if reason := observe(7000, reliefAfter); reason != "" {
+		t.Errorf("with a fifth of the memory: %s", reason)
+	}
+}

@@ -141,7 +141,13 @@ func (a *Agent) measure(ctx context.Context) {
 			cancel()
 		}
 
-		m.add(a.cfg.HostID, began, m.hostValues(os.DirFS("/")))
+		host := m.hostValues(os.DirFS("/"))
+		if gauge, ok := h.(hypervisor.MemoryGauge); ok {
+			memory := gauge.ReadMemory()
+			host["GuestResidentBytes"] = float64(memory.ResidentKiB >> 10 << 20)
+			host["GuestSwappedBytes"] = float64(memory.SwappedKiB >> 10 << 20)
+		}
+		m.add(a.cfg.HostID, began, host)
 
 		minute = next
 		a.readConsoles(m, boots)

@@ -46,6 +46,8 @@ func (a *Agent) simulateMetrics(ctx context.Context) {
 
 		values := host.values("Disk", measureEvery, a.cfg.MemoryMiB)
 		values["CPUUtilization"] = percent(host.cpus / float64(a.cfg.VCPUs))
+		values["GuestResidentBytes"] = math.Round(host.memoryMiB-idleHostUsage(&a.cfg, began).memoryMiB) * (1 << 20)
+		values["GuestSwappedBytes"] = 0
 		values["IOWait"] = percent(min((host.read+host.written)/simulatedDiskSpeed, 1) / 4)
 		m.add(a.cfg.HostID, began, values)
 		a.sendMeasurements(ctx, m)

@@ -42,4 +42,6 @@ type Memory struct {
 	// ResidentKiB is the memory of the guests' processes. MergedKiB is the part of it that the kernel has merged with
 	// identical pages (KSM).
 	ResidentKiB, MergedKiB int64
+	// SwappedKiB is the memory of those processes that is in swap.
+	SwappedKiB int64
 }

@@ -18,7 +18,8 @@ type UsageMeter interface {
 type Usage struct {
 	Steal time.Duration // time that its vCPUs waited for a CPU of the host
 	// MemoryKiB is the total memory that the guest reports. UsableKiB is the part that it could use without swapping,
-	// including its page cache. Both are zero if the guest has no virtio balloon driver, which reports them.
+	// including its page cache. Both are zero if the guest has no virtio balloon driver, which reports them,
+	// and while a Reclaimer uses the balloon.
 	MemoryKiB, UsableKiB uint64
 	Disks                map[string]DiskUsage // by the disk's serial number
 }

@@ -274,7 +274,7 @@ func (x NATStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use NATStatus_State.Descriptor instead.
 func (NATStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{104, 0}
+	return file_agent_proto_rawDescGZIP(), []int{105, 0}
 }
 
 // ATTACHED: the running guest has the device, and its link is up.
@@ -322,7 +322,7 @@ func (x AttachmentStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AttachmentStatus_State.Descriptor instead.
 func (AttachmentStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{106, 0}
+	return file_agent_proto_rawDescGZIP(), []int{107, 0}
 }
 
 type VolumeStatus_State int32
@@ -371,7 +371,7 @@ func (x VolumeStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use VolumeStatus_State.Descriptor instead.
 func (VolumeStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{109, 0}
+	return file_agent_proto_rawDescGZIP(), []int{110, 0}
 }
 
 // GONE: the snapshot was deleted, and its data is completely removed from the repository.
@@ -424,7 +424,7 @@ func (x SnapshotStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use SnapshotStatus_State.Descriptor instead.
 func (SnapshotStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{110, 0}
+	return file_agent_proto_rawDescGZIP(), []int{111, 0}
 }
 
 type ReadFiles_Want int32
@@ -473,7 +473,7 @@ func (x ReadFiles_Want) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use ReadFiles_Want.Descriptor instead.
 func (ReadFiles_Want) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{112, 0}
+	return file_agent_proto_rawDescGZIP(), []int{113, 0}
 }
 
 type Measurements struct {
@@ -2573,6 +2573,7 @@ type Boot struct {
 	ProbeSettings *ProbeSettings `protobuf:"bytes,2300,opt,name=probe_settings,json=probeSettings,proto3" json:"probe_settings,omitempty"`
 	CpuCredits    *CPUCredits    `protobuf:"bytes,2301,opt,name=cpu_credits,json=cpuCredits,proto3" json:"cpu_credits,omitempty"`        // missing: the type is not burstable
 	StartOrder    *int32         `protobuf:"varint,2500,opt,name=start_order,json=startOrder,proto3,oneof" json:"start_order,omitempty"` // the instance's tag mica:start-order, for starts without a server
+	Spot          bool           `protobuf:"varint,2800,opt,name=spot,proto3" json:"spot,omitempty"`                                     // a host that runs out of memory kills this guest first
 	StoreDevices  []string       `protobuf:"bytes,2302,rep,name=store_devices,json=storeDevices,proto3" json:"store_devices,omitempty"`  // the device name that the launch has mapped each disk of the instance store to, or ""
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2872,6 +2873,13 @@ func (x *Boot) GetStartOrder() int32 {
 		return *x.StartOrder
 	}
 	return 0
+}
+
+func (x *Boot) GetSpot() bool {
+	if x != nil {
+		return x.Spot
+	}
+	return false
 }
 
 func (x *Boot) GetStoreDevices() []string {
@@ -9696,6 +9704,7 @@ type HostStatus struct {
 	Guardian         bool              `protobuf:"varint,1702,opt,name=guardian,proto3" json:"guardian,omitempty"`                                        // the guardian is running; not reported on shared storage
 	MemoryPressure   string            `protobuf:"bytes,2200,opt,name=memory_pressure,json=memoryPressure,proto3" json:"memory_pressure,omitempty"`       // human-readable description of a memory shortage; empty if there is none
 	PoolRepositories []*PoolRepository `protobuf:"bytes,2500,rep,name=pool_repositories,json=poolRepositories,proto3" json:"pool_repositories,omitempty"` // one for each pool, the default pool first; none on shared storage
+	Swap             *Swap             `protobuf:"bytes,2800,opt,name=swap,proto3" json:"swap,omitempty"`                                                 // missing if unknown
 	unknownFields    protoimpl.UnknownFields
 	sizeCache        protoimpl.SizeCache
 }
@@ -9870,6 +9879,74 @@ func (x *HostStatus) GetPoolRepositories() []*PoolRepository {
 	return nil
 }
 
+func (x *HostStatus) GetSwap() *Swap {
+	if x != nil {
+		return x.Swap
+	}
+	return nil
+}
+
+// Swap is all swap space of a host.
+type Swap struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	SizeMib       int64                  `protobuf:"varint,1,opt,name=size_mib,json=sizeMib,proto3" json:"size_mib,omitempty"`
+	Unencrypted   bool                   `protobuf:"varint,2,opt,name=unencrypted,proto3" json:"unencrypted,omitempty"` // some of it is on a disk without dm-crypt
+	Compressed    bool                   `protobuf:"varint,3,opt,name=compressed,proto3" json:"compressed,omitempty"`   // zswap or zram is in use
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Swap) Reset() {
+	*x = Swap{}
+	mi := &file_agent_proto_msgTypes[99]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Swap) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Swap) ProtoMessage() {}
+
+func (x *Swap) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[99]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Swap.ProtoReflect.Descriptor instead.
+func (*Swap) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{99}
+}
+
+func (x *Swap) GetSizeMib() int64 {
+	if x != nil {
+		return x.SizeMib
+	}
+	return 0
+}
+
+func (x *Swap) GetUnencrypted() bool {
+	if x != nil {
+		return x.Unencrypted
+	}
+	return false
+}
+
+func (x *Swap) GetCompressed() bool {
+	if x != nil {
+		return x.Compressed
+	}
+	return false
+}
+
 // PoolRepository is the repository for other hosts' replicas in a pool.
 type PoolRepository struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -9881,7 +9958,7 @@ type PoolRepository struct {
 
 func (x *PoolRepository) Reset() {
 	*x = PoolRepository{}
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9893,7 +9970,7 @@ func (x *PoolRepository) String() string {
 func (*PoolRepository) ProtoMessage() {}
 
 func (x *PoolRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9906,7 +9983,7 @@ func (x *PoolRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PoolRepository.ProtoReflect.Descriptor instead.
 func (*PoolRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{99}
+	return file_agent_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *PoolRepository) GetPool() string {
@@ -9938,7 +10015,7 @@ type EdgeStatus struct {
 
 func (x *EdgeStatus) Reset() {
 	*x = EdgeStatus{}
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9950,7 +10027,7 @@ func (x *EdgeStatus) String() string {
 func (*EdgeStatus) ProtoMessage() {}
 
 func (x *EdgeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9963,7 +10040,7 @@ func (x *EdgeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EdgeStatus.ProtoReflect.Descriptor instead.
 func (*EdgeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{100}
+	return file_agent_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *EdgeStatus) GetBgp() []*BGPSession {
@@ -10020,7 +10097,7 @@ type BGPSession struct {
 
 func (x *BGPSession) Reset() {
 	*x = BGPSession{}
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10032,7 +10109,7 @@ func (x *BGPSession) String() string {
 func (*BGPSession) ProtoMessage() {}
 
 func (x *BGPSession) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10045,7 +10122,7 @@ func (x *BGPSession) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BGPSession.ProtoReflect.Descriptor instead.
 func (*BGPSession) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{101}
+	return file_agent_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *BGPSession) GetPeer() string {
@@ -10110,7 +10187,7 @@ type HostDevice struct {
 
 func (x *HostDevice) Reset() {
 	*x = HostDevice{}
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10122,7 +10199,7 @@ func (x *HostDevice) String() string {
 func (*HostDevice) ProtoMessage() {}
 
 func (x *HostDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10135,7 +10212,7 @@ func (x *HostDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostDevice.ProtoReflect.Descriptor instead.
 func (*HostDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{102}
+	return file_agent_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *HostDevice) GetKind() string {
@@ -10270,7 +10347,7 @@ type BootDevice struct {
 
 func (x *BootDevice) Reset() {
 	*x = BootDevice{}
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10282,7 +10359,7 @@ func (x *BootDevice) String() string {
 func (*BootDevice) ProtoMessage() {}
 
 func (x *BootDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10295,7 +10372,7 @@ func (x *BootDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootDevice.ProtoReflect.Descriptor instead.
 func (*BootDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{103}
+	return file_agent_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *BootDevice) GetKind() string {
@@ -10331,7 +10408,7 @@ type NATStatus struct {
 
 func (x *NATStatus) Reset() {
 	*x = NATStatus{}
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10343,7 +10420,7 @@ func (x *NATStatus) String() string {
 func (*NATStatus) ProtoMessage() {}
 
 func (x *NATStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10356,7 +10433,7 @@ func (x *NATStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NATStatus.ProtoReflect.Descriptor instead.
 func (*NATStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{104}
+	return file_agent_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *NATStatus) GetId() string {
@@ -10404,7 +10481,7 @@ type BootStatus struct {
 
 func (x *BootStatus) Reset() {
 	*x = BootStatus{}
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10416,7 +10493,7 @@ func (x *BootStatus) String() string {
 func (*BootStatus) ProtoMessage() {}
 
 func (x *BootStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10429,7 +10506,7 @@ func (x *BootStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootStatus.ProtoReflect.Descriptor instead.
 func (*BootStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105}
+	return file_agent_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *BootStatus) GetInstanceId() string {
@@ -10576,7 +10653,7 @@ type AttachmentStatus struct {
 
 func (x *AttachmentStatus) Reset() {
 	*x = AttachmentStatus{}
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10588,7 +10665,7 @@ func (x *AttachmentStatus) String() string {
 func (*AttachmentStatus) ProtoMessage() {}
 
 func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10601,7 +10678,7 @@ func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AttachmentStatus.ProtoReflect.Descriptor instead.
 func (*AttachmentStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{106}
+	return file_agent_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *AttachmentStatus) GetId() string {
@@ -10629,7 +10706,7 @@ type Step struct {
 
 func (x *Step) Reset() {
 	*x = Step{}
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10641,7 +10718,7 @@ func (x *Step) String() string {
 func (*Step) ProtoMessage() {}
 
 func (x *Step) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10654,7 +10731,7 @@ func (x *Step) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Step.ProtoReflect.Descriptor instead.
 func (*Step) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{107}
+	return file_agent_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *Step) GetName() string {
@@ -10716,7 +10793,7 @@ type VolumeLabel struct {
 
 func (x *VolumeLabel) Reset() {
 	*x = VolumeLabel{}
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10728,7 +10805,7 @@ func (x *VolumeLabel) String() string {
 func (*VolumeLabel) ProtoMessage() {}
 
 func (x *VolumeLabel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10741,7 +10818,7 @@ func (x *VolumeLabel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeLabel.ProtoReflect.Descriptor instead.
 func (*VolumeLabel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{108}
+	return file_agent_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *VolumeLabel) GetAccount() string {
@@ -10952,7 +11029,7 @@ type VolumeStatus struct {
 
 func (x *VolumeStatus) Reset() {
 	*x = VolumeStatus{}
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10964,7 +11041,7 @@ func (x *VolumeStatus) String() string {
 func (*VolumeStatus) ProtoMessage() {}
 
 func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10977,7 +11054,7 @@ func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeStatus.ProtoReflect.Descriptor instead.
 func (*VolumeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{109}
+	return file_agent_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *VolumeStatus) GetId() string {
@@ -11085,7 +11162,7 @@ type SnapshotStatus struct {
 
 func (x *SnapshotStatus) Reset() {
 	*x = SnapshotStatus{}
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11097,7 +11174,7 @@ func (x *SnapshotStatus) String() string {
 func (*SnapshotStatus) ProtoMessage() {}
 
 func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11110,7 +11187,7 @@ func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotStatus.ProtoReflect.Descriptor instead.
 func (*SnapshotStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{110}
+	return file_agent_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *SnapshotStatus) GetId() string {
@@ -11288,7 +11365,7 @@ type Command struct {
 
 func (x *Command) Reset() {
 	*x = Command{}
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11300,7 +11377,7 @@ func (x *Command) String() string {
 func (*Command) ProtoMessage() {}
 
 func (x *Command) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11313,7 +11390,7 @@ func (x *Command) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Command.ProtoReflect.Descriptor instead.
 func (*Command) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{111}
+	return file_agent_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *Command) GetId() uint64 {
@@ -11874,7 +11951,7 @@ type ReadFiles struct {
 
 func (x *ReadFiles) Reset() {
 	*x = ReadFiles{}
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11886,7 +11963,7 @@ func (x *ReadFiles) String() string {
 func (*ReadFiles) ProtoMessage() {}
 
 func (x *ReadFiles) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11899,7 +11976,7 @@ func (x *ReadFiles) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadFiles.ProtoReflect.Descriptor instead.
 func (*ReadFiles) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{112}
+	return file_agent_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *ReadFiles) GetTunnel() string {
@@ -11951,7 +12028,7 @@ type GuestListing struct {
 
 func (x *GuestListing) Reset() {
 	*x = GuestListing{}
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11963,7 +12040,7 @@ func (x *GuestListing) String() string {
 func (*GuestListing) ProtoMessage() {}
 
 func (x *GuestListing) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11976,7 +12053,7 @@ func (x *GuestListing) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestListing.ProtoReflect.Descriptor instead.
 func (*GuestListing) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{113}
+	return file_agent_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *GuestListing) GetPath() []byte {
@@ -12026,7 +12103,7 @@ type GuestFile struct {
 
 func (x *GuestFile) Reset() {
 	*x = GuestFile{}
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12038,7 +12115,7 @@ func (x *GuestFile) String() string {
 func (*GuestFile) ProtoMessage() {}
 
 func (x *GuestFile) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12051,7 +12128,7 @@ func (x *GuestFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestFile.ProtoReflect.Descriptor instead.
 func (*GuestFile) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{114}
+	return file_agent_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *GuestFile) GetName() []byte {
@@ -12093,7 +12170,7 @@ type GuestFilesystem struct {
 
 func (x *GuestFilesystem) Reset() {
 	*x = GuestFilesystem{}
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12105,7 +12182,7 @@ func (x *GuestFilesystem) String() string {
 func (*GuestFilesystem) ProtoMessage() {}
 
 func (x *GuestFilesystem) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12118,7 +12195,7 @@ func (x *GuestFilesystem) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestFilesystem.ProtoReflect.Descriptor instead.
 func (*GuestFilesystem) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{115}
+	return file_agent_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *GuestFilesystem) GetDevice() string {
@@ -12152,7 +12229,7 @@ type ReadTPM struct {
 
 func (x *ReadTPM) Reset() {
 	*x = ReadTPM{}
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12164,7 +12241,7 @@ func (x *ReadTPM) String() string {
 func (*ReadTPM) ProtoMessage() {}
 
 func (x *ReadTPM) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12177,7 +12254,7 @@ func (x *ReadTPM) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadTPM.ProtoReflect.Descriptor instead.
 func (*ReadTPM) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{116}
+	return file_agent_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *ReadTPM) GetVolumeId() string {
@@ -12201,7 +12278,7 @@ type GuestExec struct {
 
 func (x *GuestExec) Reset() {
 	*x = GuestExec{}
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12213,7 +12290,7 @@ func (x *GuestExec) String() string {
 func (*GuestExec) ProtoMessage() {}
 
 func (x *GuestExec) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12226,7 +12303,7 @@ func (x *GuestExec) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestExec.ProtoReflect.Descriptor instead.
 func (*GuestExec) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{117}
+	return file_agent_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *GuestExec) GetInstanceId() string {
@@ -12262,7 +12339,7 @@ type OpenGuestStream struct {
 
 func (x *OpenGuestStream) Reset() {
 	*x = OpenGuestStream{}
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12274,7 +12351,7 @@ func (x *OpenGuestStream) String() string {
 func (*OpenGuestStream) ProtoMessage() {}
 
 func (x *OpenGuestStream) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12287,7 +12364,7 @@ func (x *OpenGuestStream) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenGuestStream.ProtoReflect.Descriptor instead.
 func (*OpenGuestStream) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{118}
+	return file_agent_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *OpenGuestStream) GetExec() *GuestExec {
@@ -12314,7 +12391,7 @@ type Screenshot struct {
 
 func (x *Screenshot) Reset() {
 	*x = Screenshot{}
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12326,7 +12403,7 @@ func (x *Screenshot) String() string {
 func (*Screenshot) ProtoMessage() {}
 
 func (x *Screenshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12339,7 +12416,7 @@ func (x *Screenshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Screenshot.ProtoReflect.Descriptor instead.
 func (*Screenshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{119}
+	return file_agent_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *Screenshot) GetInstanceId() string {
@@ -12358,7 +12435,7 @@ type Diagnose struct {
 
 func (x *Diagnose) Reset() {
 	*x = Diagnose{}
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12370,7 +12447,7 @@ func (x *Diagnose) String() string {
 func (*Diagnose) ProtoMessage() {}
 
 func (x *Diagnose) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12383,7 +12460,7 @@ func (x *Diagnose) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Diagnose.ProtoReflect.Descriptor instead.
 func (*Diagnose) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{120}
+	return file_agent_proto_rawDescGZIP(), []int{121}
 }
 
 // Survey asks for the host's hardware models, and for its kernel's log messages of the last period. The reply's data is a
@@ -12398,7 +12475,7 @@ type Survey struct {
 
 func (x *Survey) Reset() {
 	*x = Survey{}
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12410,7 +12487,7 @@ func (x *Survey) String() string {
 func (*Survey) ProtoMessage() {}
 
 func (x *Survey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12423,7 +12500,7 @@ func (x *Survey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Survey.ProtoReflect.Descriptor instead.
 func (*Survey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{121}
+	return file_agent_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *Survey) GetPeriodMs() int64 {
@@ -12460,7 +12537,7 @@ type HostSurvey struct {
 
 func (x *HostSurvey) Reset() {
 	*x = HostSurvey{}
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12472,7 +12549,7 @@ func (x *HostSurvey) String() string {
 func (*HostSurvey) ProtoMessage() {}
 
 func (x *HostSurvey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12485,7 +12562,7 @@ func (x *HostSurvey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostSurvey.ProtoReflect.Descriptor instead.
 func (*HostSurvey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{122}
+	return file_agent_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *HostSurvey) GetDenials() []string {
@@ -12576,7 +12653,7 @@ type ReadLoad struct {
 
 func (x *ReadLoad) Reset() {
 	*x = ReadLoad{}
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12588,7 +12665,7 @@ func (x *ReadLoad) String() string {
 func (*ReadLoad) ProtoMessage() {}
 
 func (x *ReadLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12601,7 +12678,7 @@ func (x *ReadLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadLoad.ProtoReflect.Descriptor instead.
 func (*ReadLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{123}
+	return file_agent_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *ReadLoad) GetPeriodMs() int64 {
@@ -12624,7 +12701,7 @@ type HostLoad struct {
 
 func (x *HostLoad) Reset() {
 	*x = HostLoad{}
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12636,7 +12713,7 @@ func (x *HostLoad) String() string {
 func (*HostLoad) ProtoMessage() {}
 
 func (x *HostLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12649,7 +12726,7 @@ func (x *HostLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad.ProtoReflect.Descriptor instead.
 func (*HostLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{124}
+	return file_agent_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *HostLoad) GetCpus() int32 {
@@ -12690,7 +12767,7 @@ type ReadVariables struct {
 
 func (x *ReadVariables) Reset() {
 	*x = ReadVariables{}
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12702,7 +12779,7 @@ func (x *ReadVariables) String() string {
 func (*ReadVariables) ProtoMessage() {}
 
 func (x *ReadVariables) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12715,7 +12792,7 @@ func (x *ReadVariables) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadVariables.ProtoReflect.Descriptor instead.
 func (*ReadVariables) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{125}
+	return file_agent_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *ReadVariables) GetInstanceId() string {
@@ -12736,7 +12813,7 @@ type SetAside struct {
 
 func (x *SetAside) Reset() {
 	*x = SetAside{}
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12748,7 +12825,7 @@ func (x *SetAside) String() string {
 func (*SetAside) ProtoMessage() {}
 
 func (x *SetAside) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12761,7 +12838,7 @@ func (x *SetAside) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetAside.ProtoReflect.Descriptor instead.
 func (*SetAside) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{126}
+	return file_agent_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *SetAside) GetVolumes() []string {
@@ -12782,7 +12859,7 @@ type MoveRepository struct {
 
 func (x *MoveRepository) Reset() {
 	*x = MoveRepository{}
-	mi := &file_agent_proto_msgTypes[127]
+	mi := &file_agent_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12794,7 +12871,7 @@ func (x *MoveRepository) String() string {
 func (*MoveRepository) ProtoMessage() {}
 
 func (x *MoveRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[127]
+	mi := &file_agent_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12807,7 +12884,7 @@ func (x *MoveRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveRepository.ProtoReflect.Descriptor instead.
 func (*MoveRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{127}
+	return file_agent_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *MoveRepository) GetPlace() string {
@@ -12830,7 +12907,7 @@ type KeepState struct {
 
 func (x *KeepState) Reset() {
 	*x = KeepState{}
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12842,7 +12919,7 @@ func (x *KeepState) String() string {
 func (*KeepState) ProtoMessage() {}
 
 func (x *KeepState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12855,7 +12932,7 @@ func (x *KeepState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeepState.ProtoReflect.Descriptor instead.
 func (*KeepState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{128}
+	return file_agent_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *KeepState) GetName() string {
@@ -12900,7 +12977,7 @@ type VerifySnapshot struct {
 
 func (x *VerifySnapshot) Reset() {
 	*x = VerifySnapshot{}
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12912,7 +12989,7 @@ func (x *VerifySnapshot) String() string {
 func (*VerifySnapshot) ProtoMessage() {}
 
 func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12925,7 +13002,7 @@ func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerifySnapshot.ProtoReflect.Descriptor instead.
 func (*VerifySnapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{129}
+	return file_agent_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *VerifySnapshot) GetSnapshot() string {
@@ -12972,7 +13049,7 @@ type ListBlocks struct {
 
 func (x *ListBlocks) Reset() {
 	*x = ListBlocks{}
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12984,7 +13061,7 @@ func (x *ListBlocks) String() string {
 func (*ListBlocks) ProtoMessage() {}
 
 func (x *ListBlocks) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12997,7 +13074,7 @@ func (x *ListBlocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBlocks.ProtoReflect.Descriptor instead.
 func (*ListBlocks) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{130}
+	return file_agent_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *ListBlocks) GetSnapshot() string {
@@ -13053,7 +13130,7 @@ type BlockList struct {
 
 func (x *BlockList) Reset() {
 	*x = BlockList{}
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13065,7 +13142,7 @@ func (x *BlockList) String() string {
 func (*BlockList) ProtoMessage() {}
 
 func (x *BlockList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13078,7 +13155,7 @@ func (x *BlockList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BlockList.ProtoReflect.Descriptor instead.
 func (*BlockList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{131}
+	return file_agent_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *BlockList) GetIndexes() []int64 {
@@ -13114,7 +13191,7 @@ type GetBlock struct {
 
 func (x *GetBlock) Reset() {
 	*x = GetBlock{}
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13126,7 +13203,7 @@ func (x *GetBlock) String() string {
 func (*GetBlock) ProtoMessage() {}
 
 func (x *GetBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13139,7 +13216,7 @@ func (x *GetBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetBlock.ProtoReflect.Descriptor instead.
 func (*GetBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{132}
+	return file_agent_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *GetBlock) GetSnapshot() string {
@@ -13177,7 +13254,7 @@ type PutBlock struct {
 
 func (x *PutBlock) Reset() {
 	*x = PutBlock{}
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13189,7 +13266,7 @@ func (x *PutBlock) String() string {
 func (*PutBlock) ProtoMessage() {}
 
 func (x *PutBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13202,7 +13279,7 @@ func (x *PutBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutBlock.ProtoReflect.Descriptor instead.
 func (*PutBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{133}
+	return file_agent_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *PutBlock) GetSnapshot() string {
@@ -13251,7 +13328,7 @@ type EndKept struct {
 
 func (x *EndKept) Reset() {
 	*x = EndKept{}
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13263,7 +13340,7 @@ func (x *EndKept) String() string {
 func (*EndKept) ProtoMessage() {}
 
 func (x *EndKept) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13276,7 +13353,7 @@ func (x *EndKept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndKept.ProtoReflect.Descriptor instead.
 func (*EndKept) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{134}
+	return file_agent_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *EndKept) GetInstanceId() string {
@@ -13303,7 +13380,7 @@ type ConsoleOutput struct {
 
 func (x *ConsoleOutput) Reset() {
 	*x = ConsoleOutput{}
-	mi := &file_agent_proto_msgTypes[135]
+	mi := &file_agent_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13315,7 +13392,7 @@ func (x *ConsoleOutput) String() string {
 func (*ConsoleOutput) ProtoMessage() {}
 
 func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[135]
+	mi := &file_agent_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13328,7 +13405,7 @@ func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsoleOutput.ProtoReflect.Descriptor instead.
 func (*ConsoleOutput) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{135}
+	return file_agent_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *ConsoleOutput) GetInstanceId() string {
@@ -13355,7 +13432,7 @@ type OpenConsole struct {
 
 func (x *OpenConsole) Reset() {
 	*x = OpenConsole{}
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13367,7 +13444,7 @@ func (x *OpenConsole) String() string {
 func (*OpenConsole) ProtoMessage() {}
 
 func (x *OpenConsole) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13380,7 +13457,7 @@ func (x *OpenConsole) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenConsole.ProtoReflect.Descriptor instead.
 func (*OpenConsole) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{136}
+	return file_agent_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *OpenConsole) GetInstanceId() string {
@@ -13408,7 +13485,7 @@ type OpenScreen struct {
 
 func (x *OpenScreen) Reset() {
 	*x = OpenScreen{}
-	mi := &file_agent_proto_msgTypes[137]
+	mi := &file_agent_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13420,7 +13497,7 @@ func (x *OpenScreen) String() string {
 func (*OpenScreen) ProtoMessage() {}
 
 func (x *OpenScreen) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[137]
+	mi := &file_agent_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13433,7 +13510,7 @@ func (x *OpenScreen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenScreen.ProtoReflect.Descriptor instead.
 func (*OpenScreen) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{137}
+	return file_agent_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *OpenScreen) GetInstanceId() string {
@@ -13464,7 +13541,7 @@ type OpenTunnel struct {
 
 func (x *OpenTunnel) Reset() {
 	*x = OpenTunnel{}
-	mi := &file_agent_proto_msgTypes[138]
+	mi := &file_agent_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13476,7 +13553,7 @@ func (x *OpenTunnel) String() string {
 func (*OpenTunnel) ProtoMessage() {}
 
 func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[138]
+	mi := &file_agent_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13489,7 +13566,7 @@ func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenTunnel.ProtoReflect.Descriptor instead.
 func (*OpenTunnel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{138}
+	return file_agent_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *OpenTunnel) GetTunnel() string {
@@ -13529,7 +13606,7 @@ type ExplainBoot struct {
 
 func (x *ExplainBoot) Reset() {
 	*x = ExplainBoot{}
-	mi := &file_agent_proto_msgTypes[139]
+	mi := &file_agent_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13541,7 +13618,7 @@ func (x *ExplainBoot) String() string {
 func (*ExplainBoot) ProtoMessage() {}
 
 func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[139]
+	mi := &file_agent_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13554,7 +13631,7 @@ func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainBoot.ProtoReflect.Descriptor instead.
 func (*ExplainBoot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{139}
+	return file_agent_proto_rawDescGZIP(), []int{140}
 }
 
 func (x *ExplainBoot) GetInstanceId() string {
@@ -13581,7 +13658,7 @@ type Probe struct {
 
 func (x *Probe) Reset() {
 	*x = Probe{}
-	mi := &file_agent_proto_msgTypes[140]
+	mi := &file_agent_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13593,7 +13670,7 @@ func (x *Probe) String() string {
 func (*Probe) ProtoMessage() {}
 
 func (x *Probe) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[140]
+	mi := &file_agent_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13606,7 +13683,7 @@ func (x *Probe) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Probe.ProtoReflect.Descriptor instead.
 func (*Probe) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{140}
+	return file_agent_proto_rawDescGZIP(), []int{141}
 }
 
 func (x *Probe) GetVpcId() string {
@@ -13680,7 +13757,7 @@ type ProbeResult struct {
 
 func (x *ProbeResult) Reset() {
 	*x = ProbeResult{}
-	mi := &file_agent_proto_msgTypes[141]
+	mi := &file_agent_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13692,7 +13769,7 @@ func (x *ProbeResult) String() string {
 func (*ProbeResult) ProtoMessage() {}
 
 func (x *ProbeResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[141]
+	mi := &file_agent_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13705,7 +13782,7 @@ func (x *ProbeResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProbeResult.ProtoReflect.Descriptor instead.
 func (*ProbeResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{141}
+	return file_agent_proto_rawDescGZIP(), []int{142}
 }
 
 func (x *ProbeResult) GetSourcePort() int32 {
@@ -13763,7 +13840,7 @@ type Counter struct {
 
 func (x *Counter) Reset() {
 	*x = Counter{}
-	mi := &file_agent_proto_msgTypes[142]
+	mi := &file_agent_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13775,7 +13852,7 @@ func (x *Counter) String() string {
 func (*Counter) ProtoMessage() {}
 
 func (x *Counter) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[142]
+	mi := &file_agent_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13788,7 +13865,7 @@ func (x *Counter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Counter.ProtoReflect.Descriptor instead.
 func (*Counter) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{142}
+	return file_agent_proto_rawDescGZIP(), []int{143}
 }
 
 func (x *Counter) GetVpcId() string {
@@ -13830,7 +13907,7 @@ type Watch struct {
 
 func (x *Watch) Reset() {
 	*x = Watch{}
-	mi := &file_agent_proto_msgTypes[143]
+	mi := &file_agent_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13842,7 +13919,7 @@ func (x *Watch) String() string {
 func (*Watch) ProtoMessage() {}
 
 func (x *Watch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[143]
+	mi := &file_agent_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13855,7 +13932,7 @@ func (x *Watch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Watch.ProtoReflect.Descriptor instead.
 func (*Watch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{143}
+	return file_agent_proto_rawDescGZIP(), []int{144}
 }
 
 func (x *Watch) GetName() string {
@@ -13918,7 +13995,7 @@ type EndWatch struct {
 
 func (x *EndWatch) Reset() {
 	*x = EndWatch{}
-	mi := &file_agent_proto_msgTypes[144]
+	mi := &file_agent_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13930,7 +14007,7 @@ func (x *EndWatch) String() string {
 func (*EndWatch) ProtoMessage() {}
 
 func (x *EndWatch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[144]
+	mi := &file_agent_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13943,7 +14020,7 @@ func (x *EndWatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndWatch.ProtoReflect.Descriptor instead.
 func (*EndWatch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{144}
+	return file_agent_proto_rawDescGZIP(), []int{145}
 }
 
 func (x *EndWatch) GetName() string {
@@ -13976,7 +14053,7 @@ type WatchResult struct {
 
 func (x *WatchResult) Reset() {
 	*x = WatchResult{}
-	mi := &file_agent_proto_msgTypes[145]
+	mi := &file_agent_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13988,7 +14065,7 @@ func (x *WatchResult) String() string {
 func (*WatchResult) ProtoMessage() {}
 
 func (x *WatchResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[145]
+	mi := &file_agent_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14001,7 +14078,7 @@ func (x *WatchResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchResult.ProtoReflect.Descriptor instead.
 func (*WatchResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{145}
+	return file_agent_proto_rawDescGZIP(), []int{146}
 }
 
 func (x *WatchResult) GetArrived() string {
@@ -14066,7 +14143,7 @@ type Sighting struct {
 
 func (x *Sighting) Reset() {
 	*x = Sighting{}
-	mi := &file_agent_proto_msgTypes[146]
+	mi := &file_agent_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14078,7 +14155,7 @@ func (x *Sighting) String() string {
 func (*Sighting) ProtoMessage() {}
 
 func (x *Sighting) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[146]
+	mi := &file_agent_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14091,7 +14168,7 @@ func (x *Sighting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sighting.ProtoReflect.Descriptor instead.
 func (*Sighting) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{146}
+	return file_agent_proto_rawDescGZIP(), []int{147}
 }
 
 func (x *Sighting) GetLink() string {
@@ -14135,7 +14212,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_agent_proto_msgTypes[147]
+	mi := &file_agent_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14147,7 +14224,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[147]
+	mi := &file_agent_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14160,7 +14237,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{147}
+	return file_agent_proto_rawDescGZIP(), []int{148}
 }
 
 func (x *Reply) GetId() uint64 {
@@ -14211,7 +14288,7 @@ type Chunk struct {
 
 func (x *Chunk) Reset() {
 	*x = Chunk{}
-	mi := &file_agent_proto_msgTypes[148]
+	mi := &file_agent_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14223,7 +14300,7 @@ func (x *Chunk) String() string {
 func (*Chunk) ProtoMessage() {}
 
 func (x *Chunk) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[148]
+	mi := &file_agent_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14236,7 +14313,7 @@ func (x *Chunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chunk.ProtoReflect.Descriptor instead.
 func (*Chunk) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{148}
+	return file_agent_proto_rawDescGZIP(), []int{149}
 }
 
 func (x *Chunk) GetTunnel() string {
@@ -14288,7 +14365,7 @@ type Visitor struct {
 
 func (x *Visitor) Reset() {
 	*x = Visitor{}
-	mi := &file_agent_proto_msgTypes[149]
+	mi := &file_agent_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14300,7 +14377,7 @@ func (x *Visitor) String() string {
 func (*Visitor) ProtoMessage() {}
 
 func (x *Visitor) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[149]
+	mi := &file_agent_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14313,7 +14390,7 @@ func (x *Visitor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Visitor.ProtoReflect.Descriptor instead.
 func (*Visitor) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{149}
+	return file_agent_proto_rawDescGZIP(), []int{150}
 }
 
 func (x *Visitor) GetEndpointNode() string {
@@ -14352,7 +14429,7 @@ type TrustRequest struct {
 
 func (x *TrustRequest) Reset() {
 	*x = TrustRequest{}
-	mi := &file_agent_proto_msgTypes[150]
+	mi := &file_agent_proto_msgTypes[151]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14364,7 +14441,7 @@ func (x *TrustRequest) String() string {
 func (*TrustRequest) ProtoMessage() {}
 
 func (x *TrustRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[150]
+	mi := &file_agent_proto_msgTypes[151]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14377,7 +14454,7 @@ func (x *TrustRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustRequest.ProtoReflect.Descriptor instead.
 func (*TrustRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{150}
+	return file_agent_proto_rawDescGZIP(), []int{151}
 }
 
 type TrustReply struct {
@@ -14389,7 +14466,7 @@ type TrustReply struct {
 
 func (x *TrustReply) Reset() {
 	*x = TrustReply{}
-	mi := &file_agent_proto_msgTypes[151]
+	mi := &file_agent_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14401,7 +14478,7 @@ func (x *TrustReply) String() string {
 func (*TrustReply) ProtoMessage() {}
 
 func (x *TrustReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[151]
+	mi := &file_agent_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14414,7 +14491,7 @@ func (x *TrustReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustReply.ProtoReflect.Descriptor instead.
 func (*TrustReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{151}
+	return file_agent_proto_rawDescGZIP(), []int{152}
 }
 
 func (x *TrustReply) GetPem() []byte {
@@ -14435,7 +14512,7 @@ type CredentialsRequest struct {
 
 func (x *CredentialsRequest) Reset() {
 	*x = CredentialsRequest{}
-	mi := &file_agent_proto_msgTypes[152]
+	mi := &file_agent_proto_msgTypes[153]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14447,7 +14524,7 @@ func (x *CredentialsRequest) String() string {
 func (*CredentialsRequest) ProtoMessage() {}
 
 func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[152]
+	mi := &file_agent_proto_msgTypes[153]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14460,7 +14537,7 @@ func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CredentialsRequest.ProtoReflect.Descriptor instead.
 func (*CredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{152}
+	return file_agent_proto_rawDescGZIP(), []int{153}
 }
 
 func (x *CredentialsRequest) GetHostId() string {
@@ -14492,7 +14569,7 @@ type RoleCredentials struct {
 
 func (x *RoleCredentials) Reset() {
 	*x = RoleCredentials{}
-	mi := &file_agent_proto_msgTypes[153]
+	mi := &file_agent_proto_msgTypes[154]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14504,7 +14581,7 @@ func (x *RoleCredentials) String() string {
 func (*RoleCredentials) ProtoMessage() {}
 
 func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[153]
+	mi := &file_agent_proto_msgTypes[154]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14517,7 +14594,7 @@ func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoleCredentials.ProtoReflect.Descriptor instead.
 func (*RoleCredentials) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{153}
+	return file_agent_proto_rawDescGZIP(), []int{154}
 }
 
 func (x *RoleCredentials) GetRole() string {
@@ -14573,7 +14650,7 @@ type ConnectKeysRequest struct {
 
 func (x *ConnectKeysRequest) Reset() {
 	*x = ConnectKeysRequest{}
-	mi := &file_agent_proto_msgTypes[154]
+	mi := &file_agent_proto_msgTypes[155]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14585,7 +14662,7 @@ func (x *ConnectKeysRequest) String() string {
 func (*ConnectKeysRequest) ProtoMessage() {}
 
 func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[154]
+	mi := &file_agent_proto_msgTypes[155]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14598,7 +14675,7 @@ func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysRequest.ProtoReflect.Descriptor instead.
 func (*ConnectKeysRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{154}
+	return file_agent_proto_rawDescGZIP(), []int{155}
 }
 
 func (x *ConnectKeysRequest) GetHostId() string {
@@ -14629,7 +14706,7 @@ type ConnectKeysReply struct {
 
 func (x *ConnectKeysReply) Reset() {
 	*x = ConnectKeysReply{}
-	mi := &file_agent_proto_msgTypes[155]
+	mi := &file_agent_proto_msgTypes[156]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14641,7 +14718,7 @@ func (x *ConnectKeysReply) String() string {
 func (*ConnectKeysReply) ProtoMessage() {}
 
 func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[155]
+	mi := &file_agent_proto_msgTypes[156]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14654,7 +14731,7 @@ func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysReply.ProtoReflect.Descriptor instead.
 func (*ConnectKeysReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{155}
+	return file_agent_proto_rawDescGZIP(), []int{156}
 }
 
 func (x *ConnectKeysReply) GetKeys() map[string]string {
@@ -14689,7 +14766,7 @@ type CephRequest struct {
 
 func (x *CephRequest) Reset() {
 	*x = CephRequest{}
-	mi := &file_agent_proto_msgTypes[156]
+	mi := &file_agent_proto_msgTypes[157]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14701,7 +14778,7 @@ func (x *CephRequest) String() string {
 func (*CephRequest) ProtoMessage() {}
 
 func (x *CephRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[156]
+	mi := &file_agent_proto_msgTypes[157]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14714,7 +14791,7 @@ func (x *CephRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CephRequest.ProtoReflect.Descriptor instead.
 func (*CephRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{156}
+	return file_agent_proto_rawDescGZIP(), []int{157}
 }
 
 func (x *CephRequest) GetJson() []byte {
@@ -14734,7 +14811,7 @@ type MeterReport struct {
 
 func (x *MeterReport) Reset() {
 	*x = MeterReport{}
-	mi := &file_agent_proto_msgTypes[157]
+	mi := &file_agent_proto_msgTypes[158]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14746,7 +14823,7 @@ func (x *MeterReport) String() string {
 func (*MeterReport) ProtoMessage() {}
 
 func (x *MeterReport) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[157]
+	mi := &file_agent_proto_msgTypes[158]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14759,7 +14836,7 @@ func (x *MeterReport) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MeterReport.ProtoReflect.Descriptor instead.
 func (*MeterReport) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{157}
+	return file_agent_proto_rawDescGZIP(), []int{158}
 }
 
 func (x *MeterReport) GetHostId() string {
@@ -14786,7 +14863,7 @@ type NUMANode_HugePages struct {
 
 func (x *NUMANode_HugePages) Reset() {
 	*x = NUMANode_HugePages{}
-	mi := &file_agent_proto_msgTypes[159]
+	mi := &file_agent_proto_msgTypes[160]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14798,7 +14875,7 @@ func (x *NUMANode_HugePages) String() string {
 func (*NUMANode_HugePages) ProtoMessage() {}
 
 func (x *NUMANode_HugePages) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[159]
+	mi := &file_agent_proto_msgTypes[160]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14847,7 +14924,7 @@ type Balancer_Listener struct {
 
 func (x *Balancer_Listener) Reset() {
 	*x = Balancer_Listener{}
-	mi := &file_agent_proto_msgTypes[163]
+	mi := &file_agent_proto_msgTypes[164]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14859,7 +14936,7 @@ func (x *Balancer_Listener) String() string {
 func (*Balancer_Listener) ProtoMessage() {}
 
 func (x *Balancer_Listener) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[163]
+	mi := &file_agent_proto_msgTypes[164]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14969,7 +15046,7 @@ type Balancer_Route struct {
 
 func (x *Balancer_Route) Reset() {
 	*x = Balancer_Route{}
-	mi := &file_agent_proto_msgTypes[164]
+	mi := &file_agent_proto_msgTypes[165]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14981,7 +15058,7 @@ func (x *Balancer_Route) String() string {
 func (*Balancer_Route) ProtoMessage() {}
 
 func (x *Balancer_Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[164]
+	mi := &file_agent_proto_msgTypes[165]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15070,7 +15147,7 @@ type Balancer_Rewrite struct {
 
 func (x *Balancer_Rewrite) Reset() {
 	*x = Balancer_Rewrite{}
-	mi := &file_agent_proto_msgTypes[165]
+	mi := &file_agent_proto_msgTypes[166]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15082,7 +15159,7 @@ func (x *Balancer_Rewrite) String() string {
 func (*Balancer_Rewrite) ProtoMessage() {}
 
 func (x *Balancer_Rewrite) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[165]
+	mi := &file_agent_proto_msgTypes[166]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15124,7 +15201,7 @@ type Balancer_Condition struct {
 
 func (x *Balancer_Condition) Reset() {
 	*x = Balancer_Condition{}
-	mi := &file_agent_proto_msgTypes[166]
+	mi := &file_agent_proto_msgTypes[167]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15136,7 +15213,7 @@ func (x *Balancer_Condition) String() string {
 func (*Balancer_Condition) ProtoMessage() {}
 
 func (x *Balancer_Condition) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[166]
+	mi := &file_agent_proto_msgTypes[167]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15190,7 +15267,7 @@ type Balancer_Share struct {
 
 func (x *Balancer_Share) Reset() {
 	*x = Balancer_Share{}
-	mi := &file_agent_proto_msgTypes[167]
+	mi := &file_agent_proto_msgTypes[168]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15202,7 +15279,7 @@ func (x *Balancer_Share) String() string {
 func (*Balancer_Share) ProtoMessage() {}
 
 func (x *Balancer_Share) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[167]
+	mi := &file_agent_proto_msgTypes[168]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15247,7 +15324,7 @@ type Balancer_TargetGroup struct {
 
 func (x *Balancer_TargetGroup) Reset() {
 	*x = Balancer_TargetGroup{}
-	mi := &file_agent_proto_msgTypes[168]
+	mi := &file_agent_proto_msgTypes[169]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15259,7 +15336,7 @@ func (x *Balancer_TargetGroup) String() string {
 func (*Balancer_TargetGroup) ProtoMessage() {}
 
 func (x *Balancer_TargetGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[168]
+	mi := &file_agent_proto_msgTypes[169]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15340,7 +15417,7 @@ type Balancer_Check struct {
 
 func (x *Balancer_Check) Reset() {
 	*x = Balancer_Check{}
-	mi := &file_agent_proto_msgTypes[169]
+	mi := &file_agent_proto_msgTypes[170]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15352,7 +15429,7 @@ func (x *Balancer_Check) String() string {
 func (*Balancer_Check) ProtoMessage() {}
 
 func (x *Balancer_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[169]
+	mi := &file_agent_proto_msgTypes[170]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15438,7 +15515,7 @@ type Balancer_Target struct {
 
 func (x *Balancer_Target) Reset() {
 	*x = Balancer_Target{}
-	mi := &file_agent_proto_msgTypes[170]
+	mi := &file_agent_proto_msgTypes[171]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15450,7 +15527,7 @@ func (x *Balancer_Target) String() string {
 func (*Balancer_Target) ProtoMessage() {}
 
 func (x *Balancer_Target) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[170]
+	mi := &file_agent_proto_msgTypes[171]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15519,7 +15596,7 @@ type NodeStatus_Health struct {
 
 func (x *NodeStatus_Health) Reset() {
 	*x = NodeStatus_Health{}
-	mi := &file_agent_proto_msgTypes[174]
+	mi := &file_agent_proto_msgTypes[175]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15531,7 +15608,7 @@ func (x *NodeStatus_Health) String() string {
 func (*NodeStatus_Health) ProtoMessage() {}
 
 func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[174]
+	mi := &file_agent_proto_msgTypes[175]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15578,7 +15655,7 @@ type HoldSnapshots_Check struct {
 
 func (x *HoldSnapshots_Check) Reset() {
 	*x = HoldSnapshots_Check{}
-	mi := &file_agent_proto_msgTypes[177]
+	mi := &file_agent_proto_msgTypes[178]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15590,7 +15667,7 @@ func (x *HoldSnapshots_Check) String() string {
 func (*HoldSnapshots_Check) ProtoMessage() {}
 
 func (x *HoldSnapshots_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[177]
+	mi := &file_agent_proto_msgTypes[178]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15634,7 +15711,7 @@ type Mirror_Session struct {
 
 func (x *Mirror_Session) Reset() {
 	*x = Mirror_Session{}
-	mi := &file_agent_proto_msgTypes[179]
+	mi := &file_agent_proto_msgTypes[180]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15646,7 +15723,7 @@ func (x *Mirror_Session) String() string {
 func (*Mirror_Session) ProtoMessage() {}
 
 func (x *Mirror_Session) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[179]
+	mi := &file_agent_proto_msgTypes[180]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15719,7 +15796,7 @@ type Mirror_Rule struct {
 
 func (x *Mirror_Rule) Reset() {
 	*x = Mirror_Rule{}
-	mi := &file_agent_proto_msgTypes[180]
+	mi := &file_agent_proto_msgTypes[181]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15731,7 +15808,7 @@ func (x *Mirror_Rule) String() string {
 func (*Mirror_Rule) ProtoMessage() {}
 
 func (x *Mirror_Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[180]
+	mi := &file_agent_proto_msgTypes[181]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15806,7 +15883,7 @@ type Mirror_Ports struct {
 
 func (x *Mirror_Ports) Reset() {
 	*x = Mirror_Ports{}
-	mi := &file_agent_proto_msgTypes[181]
+	mi := &file_agent_proto_msgTypes[182]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15818,7 +15895,7 @@ func (x *Mirror_Ports) String() string {
 func (*Mirror_Ports) ProtoMessage() {}
 
 func (x *Mirror_Ports) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[181]
+	mi := &file_agent_proto_msgTypes[182]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15860,7 +15937,7 @@ type Encryption_Peer struct {
 
 func (x *Encryption_Peer) Reset() {
 	*x = Encryption_Peer{}
-	mi := &file_agent_proto_msgTypes[182]
+	mi := &file_agent_proto_msgTypes[183]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15872,7 +15949,7 @@ func (x *Encryption_Peer) String() string {
 func (*Encryption_Peer) ProtoMessage() {}
 
 func (x *Encryption_Peer) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[182]
+	mi := &file_agent_proto_msgTypes[183]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15926,7 +16003,7 @@ type ReadFiles_Snapshot struct {
 
 func (x *ReadFiles_Snapshot) Reset() {
 	*x = ReadFiles_Snapshot{}
-	mi := &file_agent_proto_msgTypes[183]
+	mi := &file_agent_proto_msgTypes[184]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15938,7 +16015,7 @@ func (x *ReadFiles_Snapshot) String() string {
 func (*ReadFiles_Snapshot) ProtoMessage() {}
 
 func (x *ReadFiles_Snapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[183]
+	mi := &file_agent_proto_msgTypes[184]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15951,7 +16028,7 @@ func (x *ReadFiles_Snapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadFiles_Snapshot.ProtoReflect.Descriptor instead.
 func (*ReadFiles_Snapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{112, 0}
+	return file_agent_proto_rawDescGZIP(), []int{113, 0}
 }
 
 func (x *ReadFiles_Snapshot) GetId() string {
@@ -15979,7 +16056,7 @@ type HostLoad_Sample struct {
 
 func (x *HostLoad_Sample) Reset() {
 	*x = HostLoad_Sample{}
-	mi := &file_agent_proto_msgTypes[184]
+	mi := &file_agent_proto_msgTypes[185]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15991,7 +16068,7 @@ func (x *HostLoad_Sample) String() string {
 func (*HostLoad_Sample) ProtoMessage() {}
 
 func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[184]
+	mi := &file_agent_proto_msgTypes[185]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16004,7 +16081,7 @@ func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Sample.ProtoReflect.Descriptor instead.
 func (*HostLoad_Sample) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{124, 0}
+	return file_agent_proto_rawDescGZIP(), []int{125, 0}
 }
 
 func (x *HostLoad_Sample) GetLengthMs() int64 {
@@ -16041,7 +16118,7 @@ type HostLoad_Guest struct {
 
 func (x *HostLoad_Guest) Reset() {
 	*x = HostLoad_Guest{}
-	mi := &file_agent_proto_msgTypes[185]
+	mi := &file_agent_proto_msgTypes[186]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16053,7 +16130,7 @@ func (x *HostLoad_Guest) String() string {
 func (*HostLoad_Guest) ProtoMessage() {}
 
 func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[185]
+	mi := &file_agent_proto_msgTypes[186]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16066,7 +16143,7 @@ func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Guest.ProtoReflect.Descriptor instead.
 func (*HostLoad_Guest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{124, 1}
+	return file_agent_proto_rawDescGZIP(), []int{125, 1}
 }
 
 func (x *HostLoad_Guest) GetInstanceId() string {
@@ -16108,7 +16185,7 @@ type MeterReport_Reading struct {
 
 func (x *MeterReport_Reading) Reset() {
 	*x = MeterReport_Reading{}
-	mi := &file_agent_proto_msgTypes[188]
+	mi := &file_agent_proto_msgTypes[189]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16120,7 +16197,7 @@ func (x *MeterReport_Reading) String() string {
 func (*MeterReport_Reading) ProtoMessage() {}
 
 func (x *MeterReport_Reading) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[188]
+	mi := &file_agent_proto_msgTypes[189]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16133,7 +16210,7 @@ func (x *MeterReport_Reading) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MeterReport_Reading.ProtoReflect.Descriptor instead.
 func (*MeterReport_Reading) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{157, 0}
+	return file_agent_proto_rawDescGZIP(), []int{158, 0}
 }
 
 func (x *MeterReport_Reading) GetVpcId() string {
@@ -16330,7 +16407,7 @@ const file_agent_proto_rawDesc = "" +
 	"\n" +
 	"router_box\x18\x8c\x15 \x01(\v2\x18.mica.agent.v1.RouterBoxH\x00R\trouterBox\x12\x13\n" +
 	"\x04kept\x18\xc8\x01 \x01(\bR\x04keptB\a\n" +
-	"\x05value\"\xa6\f\n" +
+	"\x05value\"\xbb\f\n" +
 	"\x04Boot\x12\x1f\n" +
 	"\vinstance_id\x18\x01 \x01(\tR\n" +
 	"instanceId\x12\x14\n" +
@@ -16384,7 +16461,8 @@ const file_agent_proto_rawDesc = "" +
 	"\vcpu_credits\x18\xfd\x11 \x01(\v2\x19.mica.agent.v1.CPUCreditsR\n" +
 	"cpuCredits\x12%\n" +
 	"\vstart_order\x18\xc4\x13 \x01(\x05H\x00R\n" +
-	"startOrder\x88\x01\x01\x12$\n" +
+	"startOrder\x88\x01\x01\x12\x13\n" +
+	"\x04spot\x18\xf0\x15 \x01(\bR\x04spot\x12$\n" +
 	"\rstore_devices\x18\xfe\x11 \x03(\tR\fstoreDevices\"<\n" +
 	"\x04Want\x12\x10\n" +
 	"\fWANT_RUNNING\x10\x00\x12\x0e\n" +
@@ -17201,7 +17279,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x04boot\x18\x01 \x01(\v2\x13.mica.agent.v1.BootR\x04boot\x12-\n" +
 	"\x06volume\x18\x02 \x01(\v2\x15.mica.agent.v1.VolumeR\x06volume\x12\x14\n" +
 	"\x05phase\x18\x03 \x01(\x05R\x05phase\x12,\n" +
-	"\x05disks\x18\xb6\x01 \x03(\v2\x15.mica.agent.v1.VolumeR\x05disks\"\xb3\x06\n" +
+	"\x05disks\x18\xb6\x01 \x03(\v2\x15.mica.agent.v1.VolumeR\x05disks\"\xdd\x06\n" +
 	"\n" +
 	"HostStatus\x12\x19\n" +
 	"\bdisk_mib\x18\x01 \x01(\x03R\adiskMib\x12\x19\n" +
@@ -17229,7 +17307,14 @@ const file_agent_proto_rawDesc = "" +
 	"\x06drives\x18\xa5\r \x03(\v2\x14.mica.agent.v1.DriveR\x06drives\x12\x1b\n" +
 	"\bguardian\x18\xa6\r \x01(\bR\bguardian\x12(\n" +
 	"\x0fmemory_pressure\x18\x98\x11 \x01(\tR\x0ememoryPressure\x12K\n" +
-	"\x11pool_repositories\x18\xc4\x13 \x03(\v2\x1d.mica.agent.v1.PoolRepositoryR\x10poolRepositories\"4\n" +
+	"\x11pool_repositories\x18\xc4\x13 \x03(\v2\x1d.mica.agent.v1.PoolRepositoryR\x10poolRepositories\x12(\n" +
+	"\x04swap\x18\xf0\x15 \x01(\v2\x13.mica.agent.v1.SwapR\x04swap\"c\n" +
+	"\x04Swap\x12\x19\n" +
+	"\bsize_mib\x18\x01 \x01(\x03R\asizeMib\x12 \n" +
+	"\vunencrypted\x18\x02 \x01(\bR\vunencrypted\x12\x1e\n" +
+	"\n" +
+	"compressed\x18\x03 \x01(\bR\n" +
+	"compressed\"4\n" +
 	"\x0ePoolRepository\x12\x12\n" +
 	"\x04pool\x18\x01 \x01(\tR\x04pool\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\tR\x02id\"\xe9\x01\n" +
@@ -17736,7 +17821,7 @@ func file_agent_proto_rawDescGZIP() []byte {
 }
 
 var file_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 9)
-var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 190)
+var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 191)
 var file_agent_proto_goTypes = []any{
 	(Boot_Want)(0),               // 0: mica.agent.v1.Boot.Want
 	(Hardware_Nested)(0),         // 1: mica.agent.v1.Hardware.Nested
@@ -17846,120 +17931,121 @@ var file_agent_proto_goTypes = []any{
 	(*KeptGuests)(nil),           // 105: mica.agent.v1.KeptGuests
 	(*KeptGuest)(nil),            // 106: mica.agent.v1.KeptGuest
 	(*HostStatus)(nil),           // 107: mica.agent.v1.HostStatus
-	(*PoolRepository)(nil),       // 108: mica.agent.v1.PoolRepository
-	(*EdgeStatus)(nil),           // 109: mica.agent.v1.EdgeStatus
-	(*BGPSession)(nil),           // 110: mica.agent.v1.BGPSession
-	(*HostDevice)(nil),           // 111: mica.agent.v1.HostDevice
-	(*BootDevice)(nil),           // 112: mica.agent.v1.BootDevice
-	(*NATStatus)(nil),            // 113: mica.agent.v1.NATStatus
-	(*BootStatus)(nil),           // 114: mica.agent.v1.BootStatus
-	(*AttachmentStatus)(nil),     // 115: mica.agent.v1.AttachmentStatus
-	(*Step)(nil),                 // 116: mica.agent.v1.Step
-	(*VolumeLabel)(nil),          // 117: mica.agent.v1.VolumeLabel
-	(*VolumeStatus)(nil),         // 118: mica.agent.v1.VolumeStatus
-	(*SnapshotStatus)(nil),       // 119: mica.agent.v1.SnapshotStatus
-	(*Command)(nil),              // 120: mica.agent.v1.Command
-	(*ReadFiles)(nil),            // 121: mica.agent.v1.ReadFiles
-	(*GuestListing)(nil),         // 122: mica.agent.v1.GuestListing
-	(*GuestFile)(nil),            // 123: mica.agent.v1.GuestFile
-	(*GuestFilesystem)(nil),      // 124: mica.agent.v1.GuestFilesystem
-	(*ReadTPM)(nil),              // 125: mica.agent.v1.ReadTPM
-	(*GuestExec)(nil),            // 126: mica.agent.v1.GuestExec
-	(*OpenGuestStream)(nil),      // 127: mica.agent.v1.OpenGuestStream
-	(*Screenshot)(nil),           // 128: mica.agent.v1.Screenshot
-	(*Diagnose)(nil),             // 129: mica.agent.v1.Diagnose
-	(*Survey)(nil),               // 130: mica.agent.v1.Survey
-	(*HostSurvey)(nil),           // 131: mica.agent.v1.HostSurvey
-	(*ReadLoad)(nil),             // 132: mica.agent.v1.ReadLoad
-	(*HostLoad)(nil),             // 133: mica.agent.v1.HostLoad
-	(*ReadVariables)(nil),        // 134: mica.agent.v1.ReadVariables
-	(*SetAside)(nil),             // 135: mica.agent.v1.SetAside
-	(*MoveRepository)(nil),       // 136: mica.agent.v1.MoveRepository
-	(*KeepState)(nil),            // 137: mica.agent.v1.KeepState
-	(*VerifySnapshot)(nil),       // 138: mica.agent.v1.VerifySnapshot
-	(*ListBlocks)(nil),           // 139: mica.agent.v1.ListBlocks
-	(*BlockList)(nil),            // 140: mica.agent.v1.BlockList
-	(*GetBlock)(nil),             // 141: mica.agent.v1.GetBlock
-	(*PutBlock)(nil),             // 142: mica.agent.v1.PutBlock
-	(*EndKept)(nil),              // 143: mica.agent.v1.EndKept
-	(*ConsoleOutput)(nil),        // 144: mica.agent.v1.ConsoleOutput
-	(*OpenConsole)(nil),          // 145: mica.agent.v1.OpenConsole
-	(*OpenScreen)(nil),           // 146: mica.agent.v1.OpenScreen
-	(*OpenTunnel)(nil),           // 147: mica.agent.v1.OpenTunnel
-	(*ExplainBoot)(nil),          // 148: mica.agent.v1.ExplainBoot
-	(*Probe)(nil),                // 149: mica.agent.v1.Probe
-	(*ProbeResult)(nil),          // 150: mica.agent.v1.ProbeResult
-	(*Counter)(nil),              // 151: mica.agent.v1.Counter
-	(*Watch)(nil),                // 152: mica.agent.v1.Watch
-	(*EndWatch)(nil),             // 153: mica.agent.v1.EndWatch
-	(*WatchResult)(nil),          // 154: mica.agent.v1.WatchResult
-	(*Sighting)(nil),             // 155: mica.agent.v1.Sighting
-	(*Reply)(nil),                // 156: mica.agent.v1.Reply
-	(*Chunk)(nil),                // 157: mica.agent.v1.Chunk
-	(*Visitor)(nil),              // 158: mica.agent.v1.Visitor
-	(*TrustRequest)(nil),         // 159: mica.agent.v1.TrustRequest
-	(*TrustReply)(nil),           // 160: mica.agent.v1.TrustReply
-	(*CredentialsRequest)(nil),   // 161: mica.agent.v1.CredentialsRequest
-	(*RoleCredentials)(nil),      // 162: mica.agent.v1.RoleCredentials
-	(*ConnectKeysRequest)(nil),   // 163: mica.agent.v1.ConnectKeysRequest
-	(*ConnectKeysReply)(nil),     // 164: mica.agent.v1.ConnectKeysReply
-	(*CephRequest)(nil),          // 165: mica.agent.v1.CephRequest
-	(*MeterReport)(nil),          // 166: mica.agent.v1.MeterReport
-	nil,                          // 167: mica.agent.v1.Measurement.ValuesEntry
-	(*NUMANode_HugePages)(nil),   // 168: mica.agent.v1.NUMANode.HugePages
-	nil,                          // 169: mica.agent.v1.Balancer.AttributesEntry
-	nil,                          // 170: mica.agent.v1.Balancer.PeersEntry
-	nil,                          // 171: mica.agent.v1.Balancer.LogTokensEntry
-	(*Balancer_Listener)(nil),    // 172: mica.agent.v1.Balancer.Listener
-	(*Balancer_Route)(nil),       // 173: mica.agent.v1.Balancer.Route
-	(*Balancer_Rewrite)(nil),     // 174: mica.agent.v1.Balancer.Rewrite
-	(*Balancer_Condition)(nil),   // 175: mica.agent.v1.Balancer.Condition
-	(*Balancer_Share)(nil),       // 176: mica.agent.v1.Balancer.Share
-	(*Balancer_TargetGroup)(nil), // 177: mica.agent.v1.Balancer.TargetGroup
-	(*Balancer_Check)(nil),       // 178: mica.agent.v1.Balancer.Check
-	(*Balancer_Target)(nil),      // 179: mica.agent.v1.Balancer.Target
-	nil,                          // 180: mica.agent.v1.Balancer.Listener.AttributesEntry
-	nil,                          // 181: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	nil,                          // 182: mica.agent.v1.NodeStatus.TargetsEntry
-	(*NodeStatus_Health)(nil),    // 183: mica.agent.v1.NodeStatus.Health
-	nil,                          // 184: mica.agent.v1.Metadata.TagsEntry
-	nil,                          // 185: mica.agent.v1.Metadata.NoticesEntry
-	(*HoldSnapshots_Check)(nil),  // 186: mica.agent.v1.HoldSnapshots.Check
-	nil,                          // 187: mica.agent.v1.HeldSnapshots.DamageEntry
-	(*Mirror_Session)(nil),       // 188: mica.agent.v1.Mirror.Session
-	(*Mirror_Rule)(nil),          // 189: mica.agent.v1.Mirror.Rule
-	(*Mirror_Ports)(nil),         // 190: mica.agent.v1.Mirror.Ports
-	(*Encryption_Peer)(nil),      // 191: mica.agent.v1.Encryption.Peer
-	(*ReadFiles_Snapshot)(nil),   // 192: mica.agent.v1.ReadFiles.Snapshot
-	(*HostLoad_Sample)(nil),      // 193: mica.agent.v1.HostLoad.Sample
-	(*HostLoad_Guest)(nil),       // 194: mica.agent.v1.HostLoad.Guest
-	nil,                          // 195: mica.agent.v1.ConnectKeysReply.KeysEntry
-	nil,                          // 196: mica.agent.v1.ConnectKeysReply.StaplesEntry
-	(*MeterReport_Reading)(nil),  // 197: mica.agent.v1.MeterReport.Reading
-	nil,                          // 198: mica.agent.v1.MeterReport.Reading.BytesEntry
-	(*RecordSet)(nil),            // 199: mica.agent.v1.RecordSet
-	(*RouterBox)(nil),            // 200: mica.agent.v1.RouterBox
-	(*ProbeSettings)(nil),        // 201: mica.agent.v1.ProbeSettings
-	(*CPUCredits)(nil),           // 202: mica.agent.v1.CPUCredits
-	(*VPNTunnelStatus)(nil),      // 203: mica.agent.v1.VPNTunnelStatus
-	(*Identity)(nil),             // 204: mica.agent.v1.Identity
-	(*TransitPeer)(nil),          // 205: mica.agent.v1.TransitPeer
-	(*HostedZone)(nil),           // 206: mica.agent.v1.HostedZone
-	(*StatusCheck)(nil),          // 207: mica.agent.v1.StatusCheck
-	(*UseRepository)(nil),        // 208: mica.agent.v1.UseRepository
-	(*RepositoryCall)(nil),       // 209: mica.agent.v1.RepositoryCall
+	(*Swap)(nil),                 // 108: mica.agent.v1.Swap
+	(*PoolRepository)(nil),       // 109: mica.agent.v1.PoolRepository
+	(*EdgeStatus)(nil),           // 110: mica.agent.v1.EdgeStatus
+	(*BGPSession)(nil),           // 111: mica.agent.v1.BGPSession
+	(*HostDevice)(nil),           // 112: mica.agent.v1.HostDevice
+	(*BootDevice)(nil),           // 113: mica.agent.v1.BootDevice
+	(*NATStatus)(nil),            // 114: mica.agent.v1.NATStatus
+	(*BootStatus)(nil),           // 115: mica.agent.v1.BootStatus
+	(*AttachmentStatus)(nil),     // 116: mica.agent.v1.AttachmentStatus
+	(*Step)(nil),                 // 117: mica.agent.v1.Step
+	(*VolumeLabel)(nil),          // 118: mica.agent.v1.VolumeLabel
+	(*VolumeStatus)(nil),         // 119: mica.agent.v1.VolumeStatus
+	(*SnapshotStatus)(nil),       // 120: mica.agent.v1.SnapshotStatus
+	(*Command)(nil),              // 121: mica.agent.v1.Command
+	(*ReadFiles)(nil),            // 122: mica.agent.v1.ReadFiles
+	(*GuestListing)(nil),         // 123: mica.agent.v1.GuestListing
+	(*GuestFile)(nil),            // 124: mica.agent.v1.GuestFile
+	(*GuestFilesystem)(nil),      // 125: mica.agent.v1.GuestFilesystem
+	(*ReadTPM)(nil),              // 126: mica.agent.v1.ReadTPM
+	(*GuestExec)(nil),            // 127: mica.agent.v1.GuestExec
+	(*OpenGuestStream)(nil),      // 128: mica.agent.v1.OpenGuestStream
+	(*Screenshot)(nil),           // 129: mica.agent.v1.Screenshot
+	(*Diagnose)(nil),             // 130: mica.agent.v1.Diagnose
+	(*Survey)(nil),               // 131: mica.agent.v1.Survey
+	(*HostSurvey)(nil),           // 132: mica.agent.v1.HostSurvey
+	(*ReadLoad)(nil),             // 133: mica.agent.v1.ReadLoad
+	(*HostLoad)(nil),             // 134: mica.agent.v1.HostLoad
+	(*ReadVariables)(nil),        // 135: mica.agent.v1.ReadVariables
+	(*SetAside)(nil),             // 136: mica.agent.v1.SetAside
+	(*MoveRepository)(nil),       // 137: mica.agent.v1.MoveRepository
+	(*KeepState)(nil),            // 138: mica.agent.v1.KeepState
+	(*VerifySnapshot)(nil),       // 139: mica.agent.v1.VerifySnapshot
+	(*ListBlocks)(nil),           // 140: mica.agent.v1.ListBlocks
+	(*BlockList)(nil),            // 141: mica.agent.v1.BlockList
+	(*GetBlock)(nil),             // 142: mica.agent.v1.GetBlock
+	(*PutBlock)(nil),             // 143: mica.agent.v1.PutBlock
+	(*EndKept)(nil),              // 144: mica.agent.v1.EndKept
+	(*ConsoleOutput)(nil),        // 145: mica.agent.v1.ConsoleOutput
+	(*OpenConsole)(nil),          // 146: mica.agent.v1.OpenConsole
+	(*OpenScreen)(nil),           // 147: mica.agent.v1.OpenScreen
+	(*OpenTunnel)(nil),           // 148: mica.agent.v1.OpenTunnel
+	(*ExplainBoot)(nil),          // 149: mica.agent.v1.ExplainBoot
+	(*Probe)(nil),                // 150: mica.agent.v1.Probe
+	(*ProbeResult)(nil),          // 151: mica.agent.v1.ProbeResult
+	(*Counter)(nil),              // 152: mica.agent.v1.Counter
+	(*Watch)(nil),                // 153: mica.agent.v1.Watch
+	(*EndWatch)(nil),             // 154: mica.agent.v1.EndWatch
+	(*WatchResult)(nil),          // 155: mica.agent.v1.WatchResult
+	(*Sighting)(nil),             // 156: mica.agent.v1.Sighting
+	(*Reply)(nil),                // 157: mica.agent.v1.Reply
+	(*Chunk)(nil),                // 158: mica.agent.v1.Chunk
+	(*Visitor)(nil),              // 159: mica.agent.v1.Visitor
+	(*TrustRequest)(nil),         // 160: mica.agent.v1.TrustRequest
+	(*TrustReply)(nil),           // 161: mica.agent.v1.TrustReply
+	(*CredentialsRequest)(nil),   // 162: mica.agent.v1.CredentialsRequest
+	(*RoleCredentials)(nil),      // 163: mica.agent.v1.RoleCredentials
+	(*ConnectKeysRequest)(nil),   // 164: mica.agent.v1.ConnectKeysRequest
+	(*ConnectKeysReply)(nil),     // 165: mica.agent.v1.ConnectKeysReply
+	(*CephRequest)(nil),          // 166: mica.agent.v1.CephRequest
+	(*MeterReport)(nil),          // 167: mica.agent.v1.MeterReport
+	nil,                          // 168: mica.agent.v1.Measurement.ValuesEntry
+	(*NUMANode_HugePages)(nil),   // 169: mica.agent.v1.NUMANode.HugePages
+	nil,                          // 170: mica.agent.v1.Balancer.AttributesEntry
+	nil,                          // 171: mica.agent.v1.Balancer.PeersEntry
+	nil,                          // 172: mica.agent.v1.Balancer.LogTokensEntry
+	(*Balancer_Listener)(nil),    // 173: mica.agent.v1.Balancer.Listener
+	(*Balancer_Route)(nil),       // 174: mica.agent.v1.Balancer.Route
+	(*Balancer_Rewrite)(nil),     // 175: mica.agent.v1.Balancer.Rewrite
+	(*Balancer_Condition)(nil),   // 176: mica.agent.v1.Balancer.Condition
+	(*Balancer_Share)(nil),       // 177: mica.agent.v1.Balancer.Share
+	(*Balancer_TargetGroup)(nil), // 178: mica.agent.v1.Balancer.TargetGroup
+	(*Balancer_Check)(nil),       // 179: mica.agent.v1.Balancer.Check
+	(*Balancer_Target)(nil),      // 180: mica.agent.v1.Balancer.Target
+	nil,                          // 181: mica.agent.v1.Balancer.Listener.AttributesEntry
+	nil,                          // 182: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	nil,                          // 183: mica.agent.v1.NodeStatus.TargetsEntry
+	(*NodeStatus_Health)(nil),    // 184: mica.agent.v1.NodeStatus.Health
+	nil,                          // 185: mica.agent.v1.Metadata.TagsEntry
+	nil,                          // 186: mica.agent.v1.Metadata.NoticesEntry
+	(*HoldSnapshots_Check)(nil),  // 187: mica.agent.v1.HoldSnapshots.Check
+	nil,                          // 188: mica.agent.v1.HeldSnapshots.DamageEntry
+	(*Mirror_Session)(nil),       // 189: mica.agent.v1.Mirror.Session
+	(*Mirror_Rule)(nil),          // 190: mica.agent.v1.Mirror.Rule
+	(*Mirror_Ports)(nil),         // 191: mica.agent.v1.Mirror.Ports
+	(*Encryption_Peer)(nil),      // 192: mica.agent.v1.Encryption.Peer
+	(*ReadFiles_Snapshot)(nil),   // 193: mica.agent.v1.ReadFiles.Snapshot
+	(*HostLoad_Sample)(nil),      // 194: mica.agent.v1.HostLoad.Sample
+	(*HostLoad_Guest)(nil),       // 195: mica.agent.v1.HostLoad.Guest
+	nil,                          // 196: mica.agent.v1.ConnectKeysReply.KeysEntry
+	nil,                          // 197: mica.agent.v1.ConnectKeysReply.StaplesEntry
+	(*MeterReport_Reading)(nil),  // 198: mica.agent.v1.MeterReport.Reading
+	nil,                          // 199: mica.agent.v1.MeterReport.Reading.BytesEntry
+	(*RecordSet)(nil),            // 200: mica.agent.v1.RecordSet
+	(*RouterBox)(nil),            // 201: mica.agent.v1.RouterBox
+	(*ProbeSettings)(nil),        // 202: mica.agent.v1.ProbeSettings
+	(*CPUCredits)(nil),           // 203: mica.agent.v1.CPUCredits
+	(*VPNTunnelStatus)(nil),      // 204: mica.agent.v1.VPNTunnelStatus
+	(*Identity)(nil),             // 205: mica.agent.v1.Identity
+	(*TransitPeer)(nil),          // 206: mica.agent.v1.TransitPeer
+	(*HostedZone)(nil),           // 207: mica.agent.v1.HostedZone
+	(*StatusCheck)(nil),          // 208: mica.agent.v1.StatusCheck
+	(*UseRepository)(nil),        // 209: mica.agent.v1.UseRepository
+	(*RepositoryCall)(nil),       // 210: mica.agent.v1.RepositoryCall
 }
 var file_agent_proto_depIdxs = []int32{
 	10,  // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
-	167, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
+	168, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
 	20,  // 2: mica.agent.v1.FromAgent.hello:type_name -> mica.agent.v1.Hello
 	26,  // 3: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
 	104, // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
-	156, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
+	157, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
 	23,  // 6: mica.agent.v1.FromAgent.inventory:type_name -> mica.agent.v1.Inventory
 	22,  // 7: mica.agent.v1.ToAgent.welcome:type_name -> mica.agent.v1.Welcome
 	28,  // 8: mica.agent.v1.ToAgent.update:type_name -> mica.agent.v1.Update
-	120, // 9: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
+	121, // 9: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
 	27,  // 10: mica.agent.v1.ToAgent.lease:type_name -> mica.agent.v1.Lease
 	17,  // 11: mica.agent.v1.ToAgent.redirect:type_name -> mica.agent.v1.Redirect
 	18,  // 12: mica.agent.v1.ToAgent.servers:type_name -> mica.agent.v1.Servers
@@ -17967,7 +18053,7 @@ var file_agent_proto_depIdxs = []int32{
 	19,  // 14: mica.agent.v1.Servers.servers:type_name -> mica.agent.v1.Server
 	21,  // 15: mica.agent.v1.Hello.nodes:type_name -> mica.agent.v1.NUMANode
 	25,  // 16: mica.agent.v1.Hello.history:type_name -> mica.agent.v1.History
-	168, // 17: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
+	169, // 17: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
 	25,  // 18: mica.agent.v1.Welcome.history:type_name -> mica.agent.v1.History
 	58,  // 19: mica.agent.v1.Inventory.volumes:type_name -> mica.agent.v1.Volume
 	24,  // 20: mica.agent.v1.Inventory.boots:type_name -> mica.agent.v1.LastBoot
@@ -17987,14 +18073,14 @@ var file_agent_proto_depIdxs = []int32{
 	91,  // 34: mica.agent.v1.Item.mirror:type_name -> mica.agent.v1.Mirror
 	42,  // 35: mica.agent.v1.Item.lan:type_name -> mica.agent.v1.LAN
 	102, // 36: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
-	199, // 37: mica.agent.v1.Item.record_set:type_name -> mica.agent.v1.RecordSet
+	200, // 37: mica.agent.v1.Item.record_set:type_name -> mica.agent.v1.RecordSet
 	76,  // 38: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
 	83,  // 39: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
 	81,  // 40: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
 	36,  // 41: mica.agent.v1.Item.template:type_name -> mica.agent.v1.Template
 	78,  // 42: mica.agent.v1.Item.incoming_replica:type_name -> mica.agent.v1.IncomingReplica
 	77,  // 43: mica.agent.v1.Item.held_disk:type_name -> mica.agent.v1.HeldDisk
-	200, // 44: mica.agent.v1.Item.router_box:type_name -> mica.agent.v1.RouterBox
+	201, // 44: mica.agent.v1.Item.router_box:type_name -> mica.agent.v1.RouterBox
 	0,   // 45: mica.agent.v1.Boot.want:type_name -> mica.agent.v1.Boot.Want
 	32,  // 46: mica.agent.v1.Boot.pinning:type_name -> mica.agent.v1.Pinning
 	41,  // 47: mica.agent.v1.Boot.interfaces:type_name -> mica.agent.v1.Interface
@@ -18003,10 +18089,10 @@ var file_agent_proto_depIdxs = []int32{
 	39,  // 50: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
 	40,  // 51: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
 	38,  // 52: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
-	112, // 53: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
+	113, // 53: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
 	31,  // 54: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
-	201, // 55: mica.agent.v1.Boot.probe_settings:type_name -> mica.agent.v1.ProbeSettings
-	202, // 56: mica.agent.v1.Boot.cpu_credits:type_name -> mica.agent.v1.CPUCredits
+	202, // 55: mica.agent.v1.Boot.probe_settings:type_name -> mica.agent.v1.ProbeSettings
+	203, // 56: mica.agent.v1.Boot.cpu_credits:type_name -> mica.agent.v1.CPUCredits
 	1,   // 57: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
 	34,  // 58: mica.agent.v1.Hardware.cpu_model:type_name -> mica.agent.v1.CPUModel
 	33,  // 59: mica.agent.v1.Hardware.peripherals:type_name -> mica.agent.v1.Peripherals
@@ -18021,22 +18107,22 @@ var file_agent_proto_depIdxs = []int32{
 	46,  // 68: mica.agent.v1.NATGateway.client_vpn:type_name -> mica.agent.v1.ClientVPN
 	51,  // 69: mica.agent.v1.NATGateway.service_link:type_name -> mica.agent.v1.ServiceLink
 	49,  // 70: mica.agent.v1.VPNConnectionList.connections:type_name -> mica.agent.v1.VPNConnection
-	169, // 71: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
-	172, // 72: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
-	177, // 73: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
-	170, // 74: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
-	171, // 75: mica.agent.v1.Balancer.log_tokens:type_name -> mica.agent.v1.Balancer.LogTokensEntry
-	182, // 76: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
-	203, // 77: mica.agent.v1.NodeStatus.tunnels:type_name -> mica.agent.v1.VPNTunnelStatus
-	184, // 78: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
+	170, // 71: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
+	173, // 72: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
+	178, // 73: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
+	171, // 74: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
+	172, // 75: mica.agent.v1.Balancer.log_tokens:type_name -> mica.agent.v1.Balancer.LogTokensEntry
+	183, // 76: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
+	204, // 77: mica.agent.v1.NodeStatus.tunnels:type_name -> mica.agent.v1.VPNTunnelStatus
+	185, // 78: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
 	56,  // 79: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
 	55,  // 80: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
-	185, // 81: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
-	204, // 82: mica.agent.v1.Metadata.identity:type_name -> mica.agent.v1.Identity
+	186, // 81: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
+	205, // 82: mica.agent.v1.Metadata.identity:type_name -> mica.agent.v1.Identity
 	57,  // 83: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
 	70,  // 84: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
 	71,  // 85: mica.agent.v1.Volume.snapshot_at:type_name -> mica.agent.v1.PeerRepository
-	117, // 86: mica.agent.v1.Volume.label:type_name -> mica.agent.v1.VolumeLabel
+	118, // 86: mica.agent.v1.Volume.label:type_name -> mica.agent.v1.VolumeLabel
 	70,  // 87: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
 	62,  // 88: mica.agent.v1.Volume.pool_move:type_name -> mica.agent.v1.PoolMove
 	60,  // 89: mica.agent.v1.Volume.file_server:type_name -> mica.agent.v1.FileServer
@@ -18044,8 +18130,8 @@ var file_agent_proto_depIdxs = []int32{
 	3,   // 91: mica.agent.v1.ChangePool.kind:type_name -> mica.agent.v1.ChangePool.Kind
 	71,  // 92: mica.agent.v1.CopySnapshots.from:type_name -> mica.agent.v1.PeerRepository
 	71,  // 93: mica.agent.v1.HoldSnapshots.from:type_name -> mica.agent.v1.PeerRepository
-	186, // 94: mica.agent.v1.HoldSnapshots.check:type_name -> mica.agent.v1.HoldSnapshots.Check
-	187, // 95: mica.agent.v1.HeldSnapshots.damage:type_name -> mica.agent.v1.HeldSnapshots.DamageEntry
+	187, // 94: mica.agent.v1.HoldSnapshots.check:type_name -> mica.agent.v1.HoldSnapshots.Check
+	188, // 95: mica.agent.v1.HeldSnapshots.damage:type_name -> mica.agent.v1.HeldSnapshots.DamageEntry
 	82,  // 96: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
 	79,  // 97: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
 	71,  // 98: mica.agent.v1.Snapshot.to:type_name -> mica.agent.v1.PeerRepository
@@ -18058,14 +18144,14 @@ var file_agent_proto_depIdxs = []int32{
 	87,  // 105: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
 	52,  // 106: mica.agent.v1.VPC.forwarders:type_name -> mica.agent.v1.Forwarder
 	98,  // 107: mica.agent.v1.VPC.gateway_subnet:type_name -> mica.agent.v1.GatewaySubnet
-	205, // 108: mica.agent.v1.VPC.transit_peers:type_name -> mica.agent.v1.TransitPeer
+	206, // 108: mica.agent.v1.VPC.transit_peers:type_name -> mica.agent.v1.TransitPeer
 	95,  // 109: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
-	206, // 110: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
+	207, // 110: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
 	96,  // 111: mica.agent.v1.VPC.ipv6_only_subnets:type_name -> mica.agent.v1.Subnet
 	86,  // 112: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
 	86,  // 113: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
-	188, // 114: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
-	191, // 115: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
+	189, // 114: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
+	192, // 115: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
 	93,  // 116: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
 	97,  // 117: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
 	97,  // 118: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
@@ -18074,11 +18160,11 @@ var file_agent_proto_depIdxs = []int32{
 	103, // 121: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
 	103, // 122: mica.agent.v1.Group.ipv6_rules:type_name -> mica.agent.v1.Rule
 	89,  // 123: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
-	114, // 124: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
-	118, // 125: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
-	113, // 126: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
+	115, // 124: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
+	119, // 125: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
+	114, // 126: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
 	53,  // 127: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
-	119, // 128: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
+	120, // 128: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
 	37,  // 129: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
 	61,  // 130: mica.agent.v1.Report.file_servers:type_name -> mica.agent.v1.FileServerStatus
 	105, // 131: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
@@ -18090,113 +18176,114 @@ var file_agent_proto_depIdxs = []int32{
 	35,  // 137: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
 	94,  // 138: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
 	43,  // 139: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
-	109, // 140: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
-	111, // 141: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
+	110, // 140: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
+	112, // 141: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
 	64,  // 142: mica.agent.v1.HostStatus.pools:type_name -> mica.agent.v1.Pool
 	65,  // 143: mica.agent.v1.HostStatus.drives:type_name -> mica.agent.v1.Drive
-	108, // 144: mica.agent.v1.HostStatus.pool_repositories:type_name -> mica.agent.v1.PoolRepository
-	110, // 145: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
-	4,   // 146: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
-	116, // 147: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
-	115, // 148: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
-	207, // 149: mica.agent.v1.BootStatus.status_check:type_name -> mica.agent.v1.StatusCheck
-	5,   // 150: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
-	6,   // 151: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
-	63,  // 152: mica.agent.v1.VolumeStatus.pool_move:type_name -> mica.agent.v1.PoolMoveStatus
-	7,   // 153: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
-	80,  // 154: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
-	144, // 155: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
-	145, // 156: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
-	148, // 157: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
-	149, // 158: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
-	152, // 159: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
-	153, // 160: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
-	143, // 161: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
-	139, // 162: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
-	141, // 163: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
-	142, // 164: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
-	136, // 165: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
-	137, // 166: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
-	138, // 167: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
-	146, // 168: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
-	134, // 169: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
-	147, // 170: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
-	47,  // 171: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
-	128, // 172: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
-	129, // 173: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
-	132, // 174: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
-	126, // 175: mica.agent.v1.Command.guest_exec:type_name -> mica.agent.v1.GuestExec
-	127, // 176: mica.agent.v1.Command.open_guest_stream:type_name -> mica.agent.v1.OpenGuestStream
-	208, // 177: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
-	209, // 178: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
-	135, // 179: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
-	72,  // 180: mica.agent.v1.Command.copy_snapshots:type_name -> mica.agent.v1.CopySnapshots
-	75,  // 181: mica.agent.v1.Command.remove_snapshots:type_name -> mica.agent.v1.RemoveSnapshots
-	73,  // 182: mica.agent.v1.Command.hold_snapshots:type_name -> mica.agent.v1.HoldSnapshots
-	125, // 183: mica.agent.v1.Command.read_tpm:type_name -> mica.agent.v1.ReadTPM
-	66,  // 184: mica.agent.v1.Command.change_pool:type_name -> mica.agent.v1.ChangePool
-	121, // 185: mica.agent.v1.Command.read_files:type_name -> mica.agent.v1.ReadFiles
-	165, // 186: mica.agent.v1.Command.ceph:type_name -> mica.agent.v1.CephRequest
-	130, // 187: mica.agent.v1.Command.survey:type_name -> mica.agent.v1.Survey
-	192, // 188: mica.agent.v1.ReadFiles.snapshots:type_name -> mica.agent.v1.ReadFiles.Snapshot
-	8,   // 189: mica.agent.v1.ReadFiles.want:type_name -> mica.agent.v1.ReadFiles.Want
-	123, // 190: mica.agent.v1.GuestListing.file:type_name -> mica.agent.v1.GuestFile
-	123, // 191: mica.agent.v1.GuestListing.entries:type_name -> mica.agent.v1.GuestFile
-	124, // 192: mica.agent.v1.GuestListing.filesystems:type_name -> mica.agent.v1.GuestFilesystem
-	126, // 193: mica.agent.v1.OpenGuestStream.exec:type_name -> mica.agent.v1.GuestExec
-	193, // 194: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
-	194, // 195: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
-	151, // 196: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
-	155, // 197: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
-	151, // 198: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
-	158, // 199: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
-	195, // 200: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
-	196, // 201: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
-	197, // 202: mica.agent.v1.MeterReport.readings:type_name -> mica.agent.v1.MeterReport.Reading
-	173, // 203: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
-	180, // 204: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
-	175, // 205: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
-	176, // 206: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
-	174, // 207: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	174, // 208: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	181, // 209: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	178, // 210: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
-	179, // 211: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
-	183, // 212: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
-	189, // 213: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
-	190, // 214: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
-	190, // 215: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
-	93,  // 216: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
-	198, // 217: mica.agent.v1.MeterReport.Reading.bytes:type_name -> mica.agent.v1.MeterReport.Reading.BytesEntry
-	15,  // 218: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
-	157, // 219: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
-	161, // 220: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
-	157, // 221: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
-	159, // 222: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
-	68,  // 223: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
-	163, // 224: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
-	9,   // 225: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
-	166, // 226: mica.agent.v1.Control.Meter:input_type -> mica.agent.v1.MeterReport
-	12,  // 227: mica.agent.v1.Control.PutLog:input_type -> mica.agent.v1.LogBatch
-	13,  // 228: mica.agent.v1.Control.ReadObject:input_type -> mica.agent.v1.ObjectData
-	13,  // 229: mica.agent.v1.Control.WriteObject:input_type -> mica.agent.v1.ObjectData
-	16,  // 230: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
-	157, // 231: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
-	162, // 232: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
-	157, // 233: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
-	160, // 234: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
-	69,  // 235: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
-	164, // 236: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
-	11,  // 237: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
-	11,  // 238: mica.agent.v1.Control.Meter:output_type -> mica.agent.v1.MeasureReply
-	14,  // 239: mica.agent.v1.Control.PutLog:output_type -> mica.agent.v1.Stored
-	13,  // 240: mica.agent.v1.Control.ReadObject:output_type -> mica.agent.v1.ObjectData
-	14,  // 241: mica.agent.v1.Control.WriteObject:output_type -> mica.agent.v1.Stored
-	230, // [230:242] is the sub-list for method output_type
-	218, // [218:230] is the sub-list for method input_type
-	218, // [218:218] is the sub-list for extension type_name
-	218, // [218:218] is the sub-list for extension extendee
-	0,   // [0:218] is the sub-list for field type_name
+	109, // 144: mica.agent.v1.HostStatus.pool_repositories:type_name -> mica.agent.v1.PoolRepository
+	108, // 145: mica.agent.v1.HostStatus.swap:type_name -> mica.agent.v1.Swap
+	111, // 146: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
+	4,   // 147: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
+	117, // 148: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
+	116, // 149: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
+	208, // 150: mica.agent.v1.BootStatus.status_check:type_name -> mica.agent.v1.StatusCheck
+	5,   // 151: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
+	6,   // 152: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
+	63,  // 153: mica.agent.v1.VolumeStatus.pool_move:type_name -> mica.agent.v1.PoolMoveStatus
+	7,   // 154: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
+	80,  // 155: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
+	145, // 156: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
+	146, // 157: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
+	149, // 158: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
+	150, // 159: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
+	153, // 160: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
+	154, // 161: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
+	144, // 162: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
+	140, // 163: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
+	142, // 164: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
+	143, // 165: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
+	137, // 166: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
+	138, // 167: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
+	139, // 168: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
+	147, // 169: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
+	135, // 170: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
+	148, // 171: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
+	47,  // 172: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
+	129, // 173: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
+	130, // 174: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
+	133, // 175: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
+	127, // 176: mica.agent.v1.Command.guest_exec:type_name -> mica.agent.v1.GuestExec
+	128, // 177: mica.agent.v1.Command.open_guest_stream:type_name -> mica.agent.v1.OpenGuestStream
+	209, // 178: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
+	210, // 179: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
+	136, // 180: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
+	72,  // 181: mica.agent.v1.Command.copy_snapshots:type_name -> mica.agent.v1.CopySnapshots
+	75,  // 182: mica.agent.v1.Command.remove_snapshots:type_name -> mica.agent.v1.RemoveSnapshots
+	73,  // 183: mica.agent.v1.Command.hold_snapshots:type_name -> mica.agent.v1.HoldSnapshots
+	126, // 184: mica.agent.v1.Command.read_tpm:type_name -> mica.agent.v1.ReadTPM
+	66,  // 185: mica.agent.v1.Command.change_pool:type_name -> mica.agent.v1.ChangePool
+	122, // 186: mica.agent.v1.Command.read_files:type_name -> mica.agent.v1.ReadFiles
+	166, // 187: mica.agent.v1.Command.ceph:type_name -> mica.agent.v1.CephRequest
+	131, // 188: mica.agent.v1.Command.survey:type_name -> mica.agent.v1.Survey
+	193, // 189: mica.agent.v1.ReadFiles.snapshots:type_name -> mica.agent.v1.ReadFiles.Snapshot
+	8,   // 190: mica.agent.v1.ReadFiles.want:type_name -> mica.agent.v1.ReadFiles.Want
+	124, // 191: mica.agent.v1.GuestListing.file:type_name -> mica.agent.v1.GuestFile
+	124, // 192: mica.agent.v1.GuestListing.entries:type_name -> mica.agent.v1.GuestFile
+	125, // 193: mica.agent.v1.GuestListing.filesystems:type_name -> mica.agent.v1.GuestFilesystem
+	127, // 194: mica.agent.v1.OpenGuestStream.exec:type_name -> mica.agent.v1.GuestExec
+	194, // 195: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
+	195, // 196: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
+	152, // 197: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
+	156, // 198: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
+	152, // 199: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
+	159, // 200: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
+	196, // 201: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
+	197, // 202: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
+	198, // 203: mica.agent.v1.MeterReport.readings:type_name -> mica.agent.v1.MeterReport.Reading
+	174, // 204: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
+	181, // 205: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
+	176, // 206: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
+	177, // 207: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
+	175, // 208: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	175, // 209: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	182, // 210: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	179, // 211: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
+	180, // 212: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
+	184, // 213: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
+	190, // 214: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
+	191, // 215: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
+	191, // 216: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
+	93,  // 217: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
+	199, // 218: mica.agent.v1.MeterReport.Reading.bytes:type_name -> mica.agent.v1.MeterReport.Reading.BytesEntry
+	15,  // 219: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
+	158, // 220: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
+	162, // 221: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
+	158, // 222: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
+	160, // 223: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
+	68,  // 224: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
+	164, // 225: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
+	9,   // 226: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
+	167, // 227: mica.agent.v1.Control.Meter:input_type -> mica.agent.v1.MeterReport
+	12,  // 228: mica.agent.v1.Control.PutLog:input_type -> mica.agent.v1.LogBatch
+	13,  // 229: mica.agent.v1.Control.ReadObject:input_type -> mica.agent.v1.ObjectData
+	13,  // 230: mica.agent.v1.Control.WriteObject:input_type -> mica.agent.v1.ObjectData
+	16,  // 231: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
+	158, // 232: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
+	163, // 233: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
+	158, // 234: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
+	161, // 235: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
+	69,  // 236: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
+	165, // 237: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
+	11,  // 238: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
+	11,  // 239: mica.agent.v1.Control.Meter:output_type -> mica.agent.v1.MeasureReply
+	14,  // 240: mica.agent.v1.Control.PutLog:output_type -> mica.agent.v1.Stored
+	13,  // 241: mica.agent.v1.Control.ReadObject:output_type -> mica.agent.v1.ObjectData
+	14,  // 242: mica.agent.v1.Control.WriteObject:output_type -> mica.agent.v1.Stored
+	231, // [231:243] is the sub-list for method output_type
+	219, // [219:231] is the sub-list for method input_type
+	219, // [219:219] is the sub-list for extension type_name
+	219, // [219:219] is the sub-list for extension extendee
+	0,   // [0:219] is the sub-list for field type_name
 }
 
 func init() { file_agent_proto_init() }
@@ -18249,7 +18336,7 @@ func file_agent_proto_init() {
 		(*Item_RouterBox)(nil),
 	}
 	file_agent_proto_msgTypes[21].OneofWrappers = []any{}
-	file_agent_proto_msgTypes[111].OneofWrappers = []any{
+	file_agent_proto_msgTypes[112].OneofWrappers = []any{
 		(*Command_ConsoleOutput)(nil),
 		(*Command_OpenConsole)(nil),
 		(*Command_Explain)(nil),
@@ -18292,7 +18379,7 @@ func file_agent_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_agent_proto_rawDesc), len(file_agent_proto_rawDesc)),
 			NumEnums:      9,
-			NumMessages:   190,
+			NumMessages:   191,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

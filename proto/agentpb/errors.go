@@ -17,6 +17,9 @@ const (
 	CodeNoSerialPort      = "NoSerialPort" // no guest is connected to the console
 )
 
+// CodeHostOutOfMemory is the reason code of a boot whose guest the kernel has killed for lack of memory.
+const CodeHostOutOfMemory = "Server.HostOutOfMemory"
+
 // formerTexts recognize those errors where no code comes with them: from a release that sends none, and in the stored
 // message of a failed snapshot.
 var formerTexts = map[string]string{

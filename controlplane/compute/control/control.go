@@ -98,7 +98,8 @@ func ignoreNow(due func(store.Reader, string) time.Time) func(store.Reader, stri
 	return func(r store.Reader, id string, _ time.Time) time.Time { return due(r, id) }
 }
 
-// hintInstance passes to hint the instances that a write affects, including the instances of a deleted host.
+// hintInstance passes to hint the instances that a write affects, including the instances of a host that is deleted,
+// or whose memory pressure changes.
 func hintInstance(v store.View, w store.Write, hint func(string)) {
 	if _, i, _ := store.Instances.In(w); i != nil {
 		hint(i.ID)
@@ -106,7 +107,7 @@ func hintInstance(v store.View, w store.Write, hint func(string)) {
 	if _, b, _ := store.Boots.In(w); b != nil {
 		hint(b.Instance)
 	}
-	if was, is, _ := store.Hosts.In(w); was != nil && is == nil {
+	if was, is, _ := store.Hosts.In(w); was != nil && (is == nil || is.MemoryPressure != was.MemoryPressure) {
 		for b := range store.BootsByHost.All(v, was.ID) {
 			hint(b.Instance)
 		}

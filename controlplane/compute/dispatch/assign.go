@@ -273,7 +273,7 @@ func (a *assigner) addBoot(b *model.Boot, i *model.Instance) {
 		Platform:     i.Platform,
 		StoreDisks:   int32(i.Store.Disks), StoreGb: int32(i.Store.SizeGB), Hardware: toHardware(b.Hardware),
 		Recoverable: lifecycle.Recoverable(a.r, i, b), Replicated: lifecycle.ReplicaInterval(a.r, i) > 0, LogConsole: a.hasLogGroup(i.Owned, model.ConsoleGroup),
-		Pinning: toPinning(b.Pinning), Burstable: i.CPUClass == model.CPUBurstable,
+		Pinning: toPinning(b.Pinning), Burstable: i.CPUClass == model.CPUBurstable, Spot: b.Spot,
 		ShutdownAction: i.ShutdownAction, AcceptedUnixNano: b.Created.UnixNano(), Metadata: a.metadata(b, i),
 		ProbeSettings: toProbeSettings(i), CpuCredits: a.cpuCredits(b, i), Guard: a.guardSetting(b.Guard),
 	}

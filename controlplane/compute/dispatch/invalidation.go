@@ -100,7 +100,7 @@ func affectsAssignments(x store.Write) bool {
 		return !equalIgnoring(was, is, func(h *model.Host) {
 			h.Up, h.UpChanged, h.Cordoned, h.Draining = false, h.Registered, false, false
 			h.DiskMiB, h.FreeMiB, h.GrowthMiB, h.Unready, h.Machines, h.CPU = 0, 0, 0, "", nil, ""
-			h.MemoryPressure = ""
+			h.MemoryPressure, h.Swap = "", model.HostSwap{}
 			h.LANs, h.Encryption = model.HostLANs{}, model.HostEncryption{Keys: h.Encryption.Keys}
 			h.Edge = model.HostEdge{IPv6: h.Edge.IPv6} // DNS alias records depend on the IPv6 mode and the LAN's prefix
 			h.Edge.IPv6.Problem = ""

@@ -115,13 +115,17 @@ func (s *Server) reportWrites(ses *session, r *agentpb.Report) (out []func(*stor
 			return lifecycle.ReportHost(tx, host, lifecycle.HostReport{
 				DiskMiB: int(h.DiskMib), FreeMiB: int(h.FreeMib), GrowthMiB: int(h.GrowthMib), Unready: h.Unready, Machines: h.Machines, CPU: h.Cpu, Firmware: h.Firmware,
 				Processor: fromProcessor(h.Processor), LANs: fromLANStatuses(h.Lans), Repository: h.Repository, RepositoryPlace: h.RepositoryPlace,
-				Encryption: fromEncryptionStatus(h.Encryption), MemoryPressure: h.MemoryPressure,
+				Encryption: fromEncryptionStatus(h.Encryption), MemoryPressure: h.MemoryPressure, Swap: fromSwap(h.Swap),
 				Edge: fromEdge(h.Edge), PeerCopies: h.PeerCopies, Pools: fromPools(h.Pools), Drives: fromDrives(h.Drives), Guardian: h.Guardian,
 				PoolRepositories: fromPoolRepositories(h.PoolRepositories),
 			})
 		})
 	}
 	return out
+}
+
+func fromSwap(s *agentpb.Swap) model.HostSwap {
+	return model.HostSwap{Reported: s != nil, MiB: int(s.GetSizeMib()), Unencrypted: s.GetUnencrypted(), Compressed: s.GetCompressed()}
 }
 
 // volumeStates maps the state that a host reports for a volume to its name in lifecycle.VolumeReport.

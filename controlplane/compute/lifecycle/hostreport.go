@@ -23,6 +23,7 @@ type HostReport struct {
 	Drives                      []model.Drive       // its physical disks
 	Unready                     string              // why the host cannot start guests, or ""
 	MemoryPressure              string              // why the host is short of memory, or ""
+	Swap                        model.HostSwap      // its swap space
 	Machines                    []string            // the QEMU machine types that it supports
 	CPU                         string              // identifies its processor type; empty if unknown
 	Processor                   model.Processor     // the CPU features that it can give guests; zero if currently unknown
@@ -54,6 +55,9 @@ func ReportHost(tx *store.Tx, id string, r HostReport) error {
 	}
 	if tx.Knows(schema.MemoryPressure) {
 		next.MemoryPressure = clip(r.MemoryPressure)
+	}
+	if tx.Knows(schema.HostSwap) {
+		next.Swap = r.Swap
 	}
 
 	next.Firmware = r.Firmware

@@ -9,6 +9,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/proto/agentpb"
 )
 
 var (
@@ -346,13 +347,17 @@ func releaseCapacityAndAddresses(tx *store.Tx, i *model.Instance, b *model.Boot)
 	return firstError(releaseCapacity(tx, i, b), releaseAddresses(tx, i))
 }
 
-// clearLateReason removes the message that an instance's restart is overdue, now that its guest runs.
+// clearLateReason removes the message that says why an instance's restart is late, now that its guest runs.
 func clearLateReason(tx *store.Tx, id string, b *model.Boot) error {
 	i := store.Instances.Get(tx, id)
-	if i.Transition != lateReason(b) {
+	next := *i
+	switch {
+	case i.Reason.Code == agentpb.CodeHostOutOfMemory:
+		next.Reason, next.Transition = model.Reason{}, ""
+	case i.Transition == lateReason(b):
+		next.Transition = ""
+	default:
 		return nil
 	}
-	next := *i
-	next.Transition = ""
 	return store.Instances.Put(tx, &next)
 }

@@ -58,6 +58,9 @@ func planRestart(tx *store.Tx, i *model.Instance, before, b *model.Boot) (next m
 		return next, true
 	case b.Cause == model.EndCrashed && i.AutoRecovery != "disabled":
 		next.Why = "its guest exited unexpectedly"
+		if killedForMemory(b) {
+			next.Why = "its host ran out of memory"
+		}
 	case b.Cause == model.EndFailed && b.Restart.Why != "":
 		next.Why, next.ByHost = b.Restart.Why, b.Restart.ByHost
 	default:
@@ -87,6 +90,10 @@ func lacksFile(r store.Reader, instance string) bool {
 func createRestartBoot(tx *store.Tx, id string, old *model.Boot, r model.Restart) error {
 	next := *store.Instances.Get(tx, id)
 	next.Epoch = next.NextEpoch()
+	if killedForMemory(old) { // the restart can wait for a long time
+		next.Reason = model.ReasonFor(old.Reason.Code, old.Reason.Message)
+		next.Transition = next.Reason.Message
+	}
 	if err := store.Instances.Put(tx, &next); err != nil {
 		return err
 	}
@@ -95,7 +102,7 @@ func createRestartBoot(tx *store.Tx, id string, old *model.Boot, r model.Restart
 	b := newBoot(tx, &next, next.Epoch, Size{old.VCPUs, old.MemoryMiB, old.Network}, assignment)
 	b.Dedicated, b.Group, b.Restart = old.Dedicated, old.Group, r
 	b.Pinning = pinningForRestart(tx, &next, old)
-	if old.Cause == model.EndFailed || lacksFile(tx, id) {
+	if old.Cause == model.EndFailed || killedForMemory(old) || lacksFile(tx, id) {
 		// The instance is listed as running while it waits for the next attempt, so mark it as impaired, which shows
 		// its user why the guest is not running.
 		b.Impaired, b.ImpairedSince = old.Reason.Message, tx.Now()
@@ -124,7 +131,7 @@ func earliestStart(r store.Reader, i *model.Instance, b *model.Boot, now time.Ti
 	}
 	h := store.Hosts.Get(r, b.Host)
 	orders := startOrders{r: r, now: now}
-	if h == nil || !h.Up || h.Shutdown != "" || orders.holds(i, b) {
+	if h == nil || !h.Up || h.Shutdown != "" || awaitsMemory(r, h) || orders.holds(i, b) {
 		return time.Time{}
 	}
 

@@ -17,6 +17,10 @@ type Load struct {
 	// IOWait is the percentage of time in which a host's processors were idle while they waited for a disk.
 	IOWait *float64 `json:",omitempty"`
 
+	// GuestResident and GuestSwapped are the bytes of a host's memory and swap that its guests use.
+	GuestResident *float64 `json:",omitempty"`
+	GuestSwapped  *float64 `json:",omitempty"`
+
 	// The rest is in bytes per second.
 	DiskRead   *float64 `json:",omitempty"`
 	DiskWrite  *float64 `json:",omitempty"`
@@ -52,7 +56,7 @@ type Latest struct {
 // used has the metrics of which a Load consists.
 var used = []string{
 	"CPUUtilization", "MemoryUtilization", "IOWait", "NetworkIn", "NetworkOut",
-	"DiskReadBytes", "DiskWriteBytes", "EBSReadBytes", "EBSWriteBytes",
+	"DiskReadBytes", "DiskWriteBytes", "EBSReadBytes", "EBSWriteBytes", "GuestResidentBytes", "GuestSwappedBytes",
 }
 
 // Record keeps a host's measurement of itself or of an instance. values are by CloudWatch metric name.
@@ -123,13 +127,15 @@ func (l *Latest) current(of resource, period time.Duration, now time.Time) *Load
 
 	seconds := period.Seconds()
 	out := Load{
-		CPU:        sum(1, "CPUUtilization"),
-		Memory:     sum(1, "MemoryUtilization"),
-		IOWait:     sum(1, "IOWait"),
-		DiskRead:   sum(seconds, "DiskReadBytes", "EBSReadBytes"),
-		DiskWrite:  sum(seconds, "DiskWriteBytes", "EBSWriteBytes"),
-		NetworkIn:  sum(seconds, "NetworkIn"),
-		NetworkOut: sum(seconds, "NetworkOut"),
+		CPU:           sum(1, "CPUUtilization"),
+		Memory:        sum(1, "MemoryUtilization"),
+		IOWait:        sum(1, "IOWait"),
+		GuestResident: sum(1, "GuestResidentBytes"),
+		GuestSwapped:  sum(1, "GuestSwappedBytes"),
+		DiskRead:      sum(seconds, "DiskReadBytes", "EBSReadBytes"),
+		DiskWrite:     sum(seconds, "DiskWriteBytes", "EBSWriteBytes"),
+		NetworkIn:     sum(seconds, "NetworkIn"),
+		NetworkOut:    sum(seconds, "NetworkOut"),
 	}
 	if out == (Load{}) {
 		return nil

@@ -122,7 +122,8 @@ type Instance struct {
 
 	// RunInstances, StartInstances, StopInstances, RebootInstances and TerminateInstances write Desired, Epoch and the
 	// related fields below. Epoch numbers the boots, and increases with each start. The lifecycle package also sets
-	// ForceStop when a guest does not shut down in time, and Transition when its host does not respond.
+	// ForceStop when a guest does not shut down in time, Transition when its host does not respond, and Reason when its
+	// host has run out of memory.
 	Desired     Desired
 	DesiredAt   time.Time
 	Epoch       int64

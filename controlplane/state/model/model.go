@@ -209,7 +209,8 @@ type Host struct {
 	// Restores is how often the state had been restored when the host last registered.
 	Restores int64 `since:"23,optional" json:",omitempty"`
 	// MemoryPressure says how the host is short of memory, or is empty. Such a host gets no new guests.
-	MemoryPressure string `since:"19,optional" json:",omitempty"`
+	MemoryPressure string   `since:"19,optional" json:",omitempty"`
+	Swap           HostSwap `since:"27,optional" json:",omitzero"`
 	// CephMiB is the memory that its Ceph daemons need. It is zero unless the host is a member of the Ceph that Mica has set up.
 	CephMiB int `since:"18" json:",omitempty"`
 	// LANs lists the operator's LANs that guests on this host can join.

@@ -6,7 +6,7 @@ package schema
 
 // Newest is the newest schema that this program knows. Raise it for a new table, a new field or a new meaning of a field,
 // unless the newest schema has not been released.
-const Newest = 26
+const Newest = 27
 
 // A Feature is something that a schema added.
 type Feature struct{ since int }
@@ -171,4 +171,6 @@ var (
 	VPNConnections  = Feature{26} // site-to-site VPN connections
 	TransitGateways = Feature{26} // transit gateways, their attachments and their route tables
 	RegionCopies    = Feature{26} // copies to other regions by AWS Backup and lifecycle policies
+
+	HostSwap = Feature{27} // the swap space of hosts
 )

@@ -72,6 +72,8 @@ type Executor struct {
 	// OfflineRestart decides whether the host, after it has rebooted, may restart a guest without asking the control
 	// plane. If it is nil, only the control plane restarts guests.
 	OfflineRestart func(*agentpb.Boot) Offline
+	// KilledForMemory reports whether the kernel has killed a guest for lack of memory. It may be nil.
+	KilledForMemory func(instance string, epoch int64) bool
 	// Uptime returns the time since the host started. If it is nil, the guests' run times are not measured.
 	Uptime func() time.Duration
 

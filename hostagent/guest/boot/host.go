@@ -102,6 +102,9 @@ func (e *Executor) observeHost(ctx context.Context, o *Observed, want *agentpb.B
 	if gone && r != nil && r.Resuming && r.Ended == nil && want != nil && e.OfflineRestart != nil {
 		o.Offline = e.OfflineRestart(want)
 	}
+	if gone && r != nil && r.Resuming && r.Ended == nil && e.KilledForMemory != nil {
+		o.KilledForMemory = e.KilledForMemory(r.Instance, r.Epoch)
+	}
 
 	// If the guest has run (Resuming) and is gone, the record keeps its old HostRun as evidence that the host's restart
 	// ended the guest.

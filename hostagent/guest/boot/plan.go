@@ -83,6 +83,8 @@ type Observed struct {
 	// Offline says whether the host may restart the guest without the control plane. It is looked up only for a guest
 	// that ran and has ended.
 	Offline Offline
+	// KilledForMemory means that the kernel has killed the guest, because the host ran out of memory.
+	KilledForMemory bool
 
 	// ExpectsIncoming means that this process is ready to receive the guest by live migration.
 	ExpectsIncoming    bool

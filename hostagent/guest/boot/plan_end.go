@@ -123,6 +123,10 @@ func (o *Observed) endReason(want *agentpb.Boot) Ending {
 	if r.Incoming != nil && !r.Arrived.IsZero() && !r.Resumed {
 		return lostOnArrival("it could not be resumed")
 	}
+	if o.KilledForMemory {
+		const code = agentpb.CodeHostOutOfMemory
+		return Ending{Cause: CauseCrashed, Code: code, Message: code + ": the host ran out of memory, and its kernel killed the guest"}
+	}
 	if e, ok := o.endedByHost(); ok {
 		return e
 	}

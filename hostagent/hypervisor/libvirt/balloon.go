@@ -2,14 +2,18 @@ package libvirt
 
 import (
 	"slices"
+	"time"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"libvirt.org/go/libvirtxml"
 )
 
+// balloonStatsPeriod is how often a guest reports its memory statistics.
+const balloonStatsPeriod = 10 * time.Second
+
 // addBalloon adds the virtio balloon, a device through which the guest returns memory to the host. With free page
 // reporting, the guest returns the pages that it has freed. With autodeflate, it can take memory back from the balloon
-// before it runs out. The device also reports the guest's memory statistics, every 10 seconds.
+// before it runs out. The device also reports the guest's memory statistics.
 //
 // A guest with a PCI device of the host (VFIO) gets no balloon. All of its memory is locked in RAM, so none can be
 // returned.
@@ -20,6 +24,6 @@ func addBalloon(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	}
 	d.Devices.MemBalloon = &libvirtxml.DomainMemBalloon{
 		Model: "virtio", AutoDeflate: "on", FreePageReporting: "on",
-		Stats: &libvirtxml.DomainMemBalloonStats{Period: 10},
+		Stats: &libvirtxml.DomainMemBalloonStats{Period: uint(balloonStatsPeriod.Seconds())},
 	}
 }

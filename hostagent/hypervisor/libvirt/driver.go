@@ -84,6 +84,7 @@ type Driver struct {
 	userCache    qemuUserCache  // the Unix user and group that QEMU runs as
 	cores        coreState      // for placing guests on the host's CPUs
 	measurements measurementSet // the guests whose statistics are being read
+	balloons     balloons       // who uses each guest's balloon
 	freezing     sync.Map       // instances whose file systems this process is freezing or thawing now
 	panicRepairs sync.Map       // instances for which ensureResetAfterPanic is running
 	execCalls    execLimiter    // limits concurrent requests to qemu-guest-agent
@@ -268,6 +269,7 @@ func (d *Driver) Observe(ctx context.Context, instance string) ([]hypervisor.Gue
 			return nil, fmt.Errorf("observe %s: %w", instance, err)
 		}
 		d.thawIfLeftFrozen(ctx, dom, g)
+		d.releaseIfLeftInflated(ctx, dom, g)
 		return []hypervisor.Guest{g}, nil
 	}
 

@@ -51,14 +51,26 @@ func readLoad(root fs.FS, prefix string) (hypervisor.LoadCounters, error) {
 	}
 	out.AvailableKiB = min(out.MemoryKiB, out.AvailableKiB+reclaimableARC(root))
 
-	files, err := fs.Glob(root, "run/libvirt/qemu/"+DomainName(prefix, "i-*")+".pid")
-	for _, file := range files {
-		pid, _ := fs.ReadFile(root, file) // the guest may have just ended
-		if g, ok := readProcess(root, "proc/"+strings.TrimSpace(string(pid))); ok && len(pid) > 0 {
-			out.Guests[strings.TrimSuffix(strings.TrimPrefix(path.Base(file), DomainName(prefix, "")), ".pid")] = g
+	for instance, pid := range guestProcesses(root, prefix) {
+		if g, ok := readProcess(root, "proc/"+strconv.Itoa(pid)); ok {
+			out.Guests[instance] = g
 		}
 	}
-	return out, err
+	return out, nil
+}
+
+// guestProcesses returns the process IDs in libvirt's files, by instance.
+func guestProcesses(root fs.FS, prefix string) map[string]int {
+	pids := map[string]int{}
+	files, _ := fs.Glob(root, "run/libvirt/qemu/"+DomainName(prefix, "i-*")+".pid") // the pattern is valid
+	for _, file := range files {
+		text, _ := fs.ReadFile(root, file) // the guest may have just ended
+		if pid, err := strconv.Atoi(strings.TrimSpace(string(text))); err == nil {
+			domain := strings.TrimSuffix(path.Base(file), ".pid")
+			pids[strings.TrimPrefix(domain, DomainName(prefix, ""))] = pid
+		}
+	}
+	return pids
 }
 
 // reclaimableARC returns the KiB of ZFS's cache (the ARC) that the kernel frees on demand. MemAvailable does not count

@@ -46,9 +46,9 @@ func readMemory(root fs.FS, prefix string) (m hypervisor.Memory) {
 	}
 
 	pageKiB := int64(os.Getpagesize() >> 10)
-	files, _ := fs.Glob(root, "run/libvirt/qemu/"+DomainName(prefix, "i-*")+".pid") // the pattern is valid
-	for _, file := range files {
-		process := "proc/" + read(file)
+	for _, pid := range guestProcesses(root, prefix) {
+		process := "proc/" + strconv.Itoa(pid)
+		m.SwappedKiB += sumOf(fieldsAfter(read(process+"/status"), "VmSwap:"), 0)
 		m.ResidentKiB += sumOf(strings.Fields(read(process+"/statm")), 1) * pageKiB
 		m.MergedKiB += sumOf(strings.Fields(read(process+"/ksm_merging_pages")), 0) * pageKiB
 	}

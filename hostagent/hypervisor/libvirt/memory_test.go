@@ -23,6 +23,8 @@ func TestReadMemory(t *testing.T) {
 		t.Errorf("without PSI, KSM and ZFS: %+v, want %+v", got, want)
 	}
 
+	add("proc/7/status", "VmRSS:\t     200 kB\nVmSwap:\t      64 kB\n")
+	want.SwappedKiB = 64
 	add("proc/7/ksm_merging_pages", "20\n")
 	add("proc/pressure/memory", "some avg10=30.00 avg60=12.50 avg300=3.00 total=242904\nfull avg10=9.00 avg60=4.01 avg300=1.00 total=120078\n")
 	add("proc/spl/kstat/zfs/arcstats", "c_min 4 1048576\nsize 4 5242880\n")

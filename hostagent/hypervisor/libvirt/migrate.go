@@ -110,6 +110,11 @@ func (d *Driver) Send(ctx context.Context, instance string, epoch int64, route h
 		return nil, fail(err)
 	}
 	defer allow()
+	allowBalloon, err := d.keepBalloonReleased(ctx, instance, dom)
+	if err != nil {
+		return nil, fail(err)
+	}
+	defer allowBalloon()
 
 	s, err := d.openSession(ctx)
 	if err != nil {

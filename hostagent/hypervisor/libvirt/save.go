@@ -45,6 +45,11 @@ func (d *Driver) save(ctx context.Context, instance string, epoch int64, to io.W
 	} else if running != nil {
 		return errors.New("a backup of the guest's disks is in progress")
 	}
+	allowBalloon, err := d.keepBalloonReleased(ctx, instance, dom)
+	if err != nil {
+		return err
+	}
+	defer allowBalloon()
 
 	socket, err := d.prepareMemorySocket(ctx, instance)
 	if err != nil {

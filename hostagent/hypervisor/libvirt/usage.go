@@ -108,6 +108,10 @@ func (d *Driver) Usage(ctx context.Context, instance string) (hypervisor.Usage, 
 	if err != nil {
 		return hypervisor.Usage{}, err
 	}
+
+	if d.distortsStatistics(instance) {
+		out.MemoryKiB, out.UsableKiB = 0, 0
+	}
 	return out, nil
 }
 

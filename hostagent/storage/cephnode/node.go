@@ -107,6 +107,15 @@ func (n *Node) Ports() (ports []int) {
 	return ports
 }
 
+// MemoryMiB returns the memory that Ceph needs on this host.
+func (n *Node) MemoryMiB() int {
+	s := n.state.Load()
+	if m := s.Layout.Member(s.Name); m != nil {
+		return m.MemoryMiB()
+	}
+	return 0
+}
+
 func (n *Node) member() ceph.Member {
 	s := n.state.Load()
 	return *cmp.Or(s.Layout.Member(s.Name), new(ceph.Member))

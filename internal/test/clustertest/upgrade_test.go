@@ -16,7 +16,7 @@ import (
 )
 
 // releases are the commits that this version must be compatible with: the last commit of each store schema.
-var releases = []string{"6e42b96", "7102490", "3d48f03", "25f7b98", "01fc78b", "e861f64", "87561ed", "ccdd89f", "25cf248", "6986443", "68648e0", "9240f03", "47684b0", "d9b6b57", "d32cf04", "19f6dab", "f52441d", "00949f2", "4cd4df6", "1d02cea", "bf29f07", "a8b884d", "b1e7be7", "85c22dc", "a76feb4"}
+var releases = []string{"6e42b96", "7102490", "3d48f03", "25f7b98", "01fc78b", "e861f64", "87561ed", "ccdd89f", "25cf248", "6986443", "68648e0", "9240f03", "47684b0", "d9b6b57", "d32cf04", "19f6dab", "f52441d", "00949f2", "4cd4df6", "1d02cea", "bf29f07", "a8b884d", "b1e7be7", "85c22dc", "a76feb4", "fa9dc43"}
 
 // tooOld matches what any release logs when it reads a newer schema.
 var tooOld = regexp.MustCompile(`a newer schema than this (program knows|release supports); upgrade`)
@@ -57,6 +57,7 @@ func TestUpgradeFromSchema22(t *testing.T) { upgradeFrom(t, testkit.GroupUpgrade
 func TestUpgradeFromSchema23(t *testing.T) { upgradeFrom(t, testkit.GroupUpgrade, 23) }
 func TestUpgradeFromSchema24(t *testing.T) { upgradeFrom(t, testkit.GroupUpgrade, 24) }
 func TestUpgradeFromSchema25(t *testing.T) { upgradeFrom(t, testkit.GroupUpgrade, 25) }
+func TestUpgradeFromSchema26(t *testing.T) { upgradeFrom(t, testkit.GroupUpgrade, 26) }
 
 func TestEverySchemaHasAnUpgradeTest(t *testing.T) {
 	source, err := os.ReadFile("upgrade_test.go")

@@ -27,7 +27,11 @@ func (h *host) qemuPID(t *testing.T) string {
 
 // tryGuest runs a shell script in the guest and returns its output. The script ends at the first command that fails.
 func (h *host) tryGuest(ctx context.Context, script string) (string, error) {
-	conn, err := h.dial(ctx, "tcp", net.JoinHostPort(h.Public, shellPort))
+	return h.tryGuestAt(ctx, h.Public, script)
+}
+
+func (h *host) tryGuestAt(ctx context.Context, address, script string) (string, error) {
+	conn, err := h.dial(ctx, "tcp", net.JoinHostPort(address, shellPort))
 	if err != nil {
 		return "", err
 	}

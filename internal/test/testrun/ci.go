@@ -11,7 +11,7 @@ import (
 
 // everyRun are the long tests that CI never leaves out: a Debian guest whose cloud-init runs user data, a Terraform apply,
 // a launch in a browser, the self-test, and the upgrade from the previous schema.
-var everyRun = []string{"TestDebianGuest", "TestTerraform", "TestConsole", "TestSelfTest", "TestUpgradeFromSchema25"}
+var everyRun = []string{"TestDebianGuest", "TestTerraform", "TestConsole", "TestSelfTest", "TestUpgradeFromSchema26"}
 
 // ciCeiling is the age of a run by which all tests except everyRun must have ended. A run should take under 55 minutes.
 const ciCeiling = 52 * time.Minute

@@ -78,6 +78,17 @@ func hostsCheck(all []adminapi.HostView) []doctor.Check {
 	return verdict("launches on hosts", "no host is excluded from launches", bad, advice)
 }
 
+// swapChecks warns of the swap of hosts whose memory ratio is above 1.
+func swapChecks(all []adminapi.HostView) (checks []doctor.Check) {
+	for _, h := range all {
+		for _, text := range h.SwapWarnings {
+			finding, advice, _ := strings.Cut(text, "; ")
+			checks = append(checks, warning("swap", h.Name+": "+finding, advice))
+		}
+	}
+	return checks
+}
+
 // inventoryCheck warns of devices in the inventory that their hosts cannot provide. A cloud without devices has no such
 // check.
 func inventoryCheck(all []adminapi.DeviceView) []doctor.Check {

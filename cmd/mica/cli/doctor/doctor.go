@@ -90,6 +90,7 @@ func Checks(cmd *cobra.Command, cfg *settings.Config) []doctor.Check {
 		unknownGuests(cmd, cfg),
 		certificateChecks(cmd, cfg),
 		judge(cmd, quick, "/v1/hosts", hostsCheck),
+		judge(cmd, quick, "/v1/hosts", swapChecks),
 		judge(cmd, quick, "/v1/hosts", poolChecks),
 		judge(cmd, quick, "/v1/hosts", driveChecks),
 		judge(cmd, quick, adminapi.PathCeph, cephChecks),

@@ -114,6 +114,7 @@ func printHost(cmd *cobra.Command, h adminapi.HostDetail) {
 		h.UsedVCPUs, h.VCPUs, ownRatio(h.VCPURatio, "up to %d per CPU"))
 	fmt.Fprintf(w, "  memory      %s%s\n",
 		memoryOf(&h.HostView), ownRatio(h.MemoryPercent, "up to %d%% can be allocated"))
+	showMemoryUse(w, &h.HostView)
 	showNodes(w, &h.HostView)
 	cli.Detail(w, "disk", diskOf(&h.HostView))
 	for _, p := range h.Pools {
@@ -228,7 +229,8 @@ func setHostCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use: "set HOST", Short: "Set a host's rack or overcommit ratios", Args: cobra.ExactArgs(1),
 		Long: "Set the rack of a host, which placement groups use, or override the cluster's overcommit ratios for the host.\n" +
-			"The changes apply only to instances that are placed afterwards.",
+			"The changes apply only to instances that are placed afterwards. A memory ratio above 1 needs swap, and the\n" +
+			"command warns if the host has too little.",
 		Example: "  mica host set h1 --rack r12 --cpu-ratio 2",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			in := adminapi.HostSettings{
@@ -238,7 +240,10 @@ func setHostCommand() *cobra.Command {
 			if in == (adminapi.HostSettings{}) {
 				return errors.New("specify at least one of --rack, --cpu-ratio and --memory-ratio")
 			}
-			return cli.Call(cmd, http.MethodPatch, hostPath(args[0]), in)
+			if err := cli.Call(cmd, http.MethodPatch, hostPath(args[0]), in); err != nil || in.MemoryPercent == nil {
+				return err
+			}
+			return warnOfSwap(cmd, args[0])
 		},
 	}
 	c.Flags().StringVar(&rack, "rack", "", "`name` of the rack; empty means unknown")

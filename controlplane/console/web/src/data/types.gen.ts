@@ -26,6 +26,7 @@ export interface Host {
   readonly "Waits": string;
   readonly "Program"?: string;
   readonly "FullPools"?: ReadonlyArray<string>;
+  readonly "SwapWarnings"?: ReadonlyArray<string>;
   readonly "Load"?: Load;
   readonly "ID": string;
   readonly "Region": string;
@@ -87,6 +88,12 @@ export interface Host {
   readonly "Guardian"?: boolean;
   readonly "Restores"?: number;
   readonly "MemoryPressure"?: string;
+  readonly "Swap"?: {
+    readonly "Reported": boolean;
+    readonly "MiB": number;
+    readonly "Unencrypted": boolean;
+    readonly "Compressed": boolean;
+  };
   readonly "CephMiB"?: number;
   readonly "LANs": {
     readonly "Usable": ReadonlyArray<string> | null;
@@ -221,6 +228,7 @@ export interface HostDetail {
   readonly "Waits": string;
   readonly "Program"?: string;
   readonly "FullPools"?: ReadonlyArray<string>;
+  readonly "SwapWarnings"?: ReadonlyArray<string>;
   readonly "Load"?: Load;
   readonly "ID": string;
   readonly "Region": string;
@@ -282,6 +290,12 @@ export interface HostDetail {
   readonly "Guardian"?: boolean;
   readonly "Restores"?: number;
   readonly "MemoryPressure"?: string;
+  readonly "Swap"?: {
+    readonly "Reported": boolean;
+    readonly "MiB": number;
+    readonly "Unencrypted": boolean;
+    readonly "Compressed": boolean;
+  };
   readonly "CephMiB"?: number;
   readonly "LANs": {
     readonly "Usable": ReadonlyArray<string> | null;
@@ -379,6 +393,8 @@ export interface Load {
   readonly "CPU"?: number;
   readonly "Memory"?: number;
   readonly "IOWait"?: number;
+  readonly "GuestResident"?: number;
+  readonly "GuestSwapped"?: number;
   readonly "DiskRead"?: number;
   readonly "DiskWrite"?: number;
   readonly "NetworkIn"?: number;
@@ -1471,6 +1487,12 @@ export interface InstanceExplanation {
     readonly "Guardian"?: boolean;
     readonly "Restores"?: number;
     readonly "MemoryPressure"?: string;
+    readonly "Swap"?: {
+      readonly "Reported": boolean;
+      readonly "MiB": number;
+      readonly "Unencrypted": boolean;
+      readonly "Compressed": boolean;
+    };
     readonly "CephMiB"?: number;
     readonly "LANs": {
       readonly "Usable": ReadonlyArray<string> | null;

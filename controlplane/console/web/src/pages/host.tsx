@@ -47,6 +47,7 @@ function Figures({ h }: { h: Host }): VNode {
 
 function Details({ h }: { h: Host }): VNode {
   const f = w.facts;
+  const resident = h.Load?.GuestResident;
   return (
     <Panel title={w.details}>
       <Facts of={[
@@ -58,6 +59,8 @@ function Details({ h }: { h: Host }): VNode {
         h.Underlay !== "" && [f.address, h.Underlay],
         [f.storage, h.Storage === "" ? w.local : w.shared(h.Storage)],
         [f.ratios, w.ratios(h.VCPURatio, h.MemoryPercent)],
+        typeof resident === "number" && [f.guestMemory, w.guestMemory(size(h.UsedMemoryMiB), bytes(resident), bytes(h.Load?.GuestSwapped ?? 0))],
+        h.Swap?.Reported === true && [f.swap, <>{size(h.Swap.MiB)}{h.SwapWarnings?.map((text) => <p key={text} class="why">{w.warning(text)}</p>)}</>],
         [f.guardian, w.guardian(h.Guardian === true)],
         h.Program !== undefined && [f.version, h.Program],
         [f.joined, dateTime(new Date(h.Registered))],

@@ -25,6 +25,8 @@ const columns: readonly SortColumn<Host>[] = [
   ["State", (h) => textOf(hostState(h))],
   [w.cpu, (h) => h.Load?.CPU ?? -1, "p2"],
   [w.memory, (h) => h.UsedMemoryMiB / guestMemoryMiB(h), "p2"],
+  [w.resident, (h) => h.Load?.GuestResident ?? -1, "num p4"],
+  [w.swapped, (h) => h.Load?.GuestSwapped ?? -1, "num p4"],
   [w.disk, (h) => diskOf(h).used / (diskOf(h).size || 1), "p3"],
   [w.instances, (h) => h.Guests, "num p2"],
   ["Zone", (h) => `${h.Zone} ${h.Rack}`, "p3"],
@@ -32,6 +34,8 @@ const columns: readonly SortColumn<Host>[] = [
 ];
 
 const unknown = <span class="faint" title={w.unmeasured}>–</span>;
+
+const measured = (size: number | null | undefined): VNode | string => typeof size === "number" ? bytes(size) : unknown;
 
 function Amount({ used, size }: { used: number; size: number }): VNode {
   if (size <= 0) return unknown;
@@ -56,6 +60,8 @@ function Line({ h }: { h: Host }): VNode {
         {cpu === null ? unknown : <span class="measure"><Share of={cpu / 100} /><span class="faint p4">{w.ofCPUs(h.VCPUs)}</span></span>}
       </td>
       <td class="p2"><Amount used={h.UsedMemoryMiB} size={guestMemoryMiB(h)} /></td>
+      <td class="num p4">{measured(h.Load?.GuestResident)}</td>
+      <td class="num p4">{measured(h.Load?.GuestSwapped)}</td>
       <td class="p3"><Amount {...diskOf(h)} /></td>
       <td class="num p2"><a class="link" href={hostLink(h.ID, "instances")} aria-label={hostWords.instancesOn(h.Guests, h.Name)}>{h.Guests}</a></td>
       <td class="p3 quiet">{h.Zone}{h.Rack !== "" && `, ${h.Rack}`}</td>

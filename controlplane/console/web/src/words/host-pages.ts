@@ -21,6 +21,10 @@ export const hostPageWords = {
   ofCPUs: (n: number) => `of ${plural(n, "CPU")}`,
   unmeasured: "not measured",
   memory: "Memory allocated",
+  resident: "Resident",
+  swapped: "Swapped",
+  guestMemory: (promised: string, resident: string, swapped: string) => `${promised} promised, ${resident} resident, ${swapped} swapped`,
+  warning: (text: string) => `Warning: ${text}.`,
   of: (total: string) => `of ${total}`.replaceAll(" ", "\u00a0"), // it wraps as a whole
   inUse: (share: string) => `${share} of all memory in use`,
   disk: "Disk",
@@ -31,7 +35,7 @@ export const hostPageWords = {
   details: "Details",
   facts: {
     id: "ID", zone: "Zone", rack: "Rack", processor: "Processor", hypervisor: "Hypervisor", address: "Address", storage: "Storage",
-    ratios: "Overcommit", guardian: "Guardian", version: "Version", joined: "Joined",
+    ratios: "Overcommit", guestMemory: "Guests' memory", swap: "Swap", guardian: "Guardian", version: "Version", joined: "Joined",
   },
   local: "Local disks",
   shared: (name: string) => `Shared: ${name}`,
