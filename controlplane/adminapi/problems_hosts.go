@@ -198,6 +198,7 @@ func storageProblems(h *model.Host) (out []problem.Problem) {
 		out = append(out, poolMissing.OfMachine(h.ID, h.Name, strings.Join(missing, " ")))
 	}
 	if len(full) > 0 {
+		full = append(full, "`mica volume trim` frees the space of files that guests have deleted.")
 		out = append(out, poolFull.OfMachine(h.ID, h.Name, strings.Join(full, " ")+" Guests pause when their pool is full."))
 	}
 

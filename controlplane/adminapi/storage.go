@@ -28,6 +28,8 @@ func (a *API) registerPools(handle func(pattern string, h http.HandlerFunc)) {
 	handle("GET /v1/hosts/{id}/pools/{name}/plan", answer(a.planPool))
 	handle("GET /v1/hosts/{id}/volumes", answer(a.hostVolumes))
 	handle("GET /v1/volumes/{id}/move-plan", answer(a.planVolumeMove))
+	handle("GET "+PathVolumeSizes, answer(a.volumeSizes))
+	handle("POST /v1/volumes/{id}/trim", answer(a.trimVolume))
 	handle("GET /v1/volume-moves", answer(a.volumeMoves))
 	handle("GET "+PathImportTargets+"/{id}", answer(a.importTarget))
 }

@@ -76,6 +76,10 @@ func (a *Agent) runCommand(ctx context.Context, conn *grpc.ClientConn, c *agentp
 		reply.Data, err = a.cephRequest(ctx, k.Ceph)
 	case *agentpb.Command_Survey:
 		reply.Data, err = a.survey(ctx, k.Survey)
+	case *agentpb.Command_MeasureVolumes:
+		reply.Data, err = a.measureVolumes(ctx, k.MeasureVolumes)
+	case *agentpb.Command_TrimVolume:
+		err = a.trimVolume(ctx, k.TrimVolume)
 	case *agentpb.Command_Upkeep:
 		reply.Data, err = a.cfg.Upkeep.ServeJSON(ctx, k.Upkeep)
 	case *agentpb.Command_ReadFiles:

@@ -11358,6 +11358,8 @@ type Command struct {
 	//	*Command_Ceph
 	//	*Command_Upkeep
 	//	*Command_Survey
+	//	*Command_MeasureVolumes
+	//	*Command_TrimVolume
 	Kind          isCommand_Kind `protobuf_oneof:"kind"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -11722,6 +11724,24 @@ func (x *Command) GetSurvey() *Survey {
 	return nil
 }
 
+func (x *Command) GetMeasureVolumes() *MeasureVolumes {
+	if x != nil {
+		if x, ok := x.Kind.(*Command_MeasureVolumes); ok {
+			return x.MeasureVolumes
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetTrimVolume() *TrimVolume {
+	if x != nil {
+		if x, ok := x.Kind.(*Command_TrimVolume); ok {
+			return x.TrimVolume
+		}
+	}
+	return nil
+}
+
 type isCommand_Kind interface {
 	isCommand_Kind()
 }
@@ -11866,6 +11886,14 @@ type Command_Survey struct {
 	Survey *Survey `protobuf:"bytes,2400,opt,name=survey,proto3,oneof"`
 }
 
+type Command_MeasureVolumes struct {
+	MeasureVolumes *MeasureVolumes `protobuf:"bytes,2800,opt,name=measure_volumes,json=measureVolumes,proto3,oneof"`
+}
+
+type Command_TrimVolume struct {
+	TrimVolume *TrimVolume `protobuf:"bytes,2801,opt,name=trim_volume,json=trimVolume,proto3,oneof"`
+}
+
 func (*Command_ConsoleOutput) isCommand_Kind() {}
 
 func (*Command_OpenConsole) isCommand_Kind() {}
@@ -11935,6 +11963,10 @@ func (*Command_Ceph) isCommand_Kind() {}
 func (*Command_Upkeep) isCommand_Kind() {}
 
 func (*Command_Survey) isCommand_Kind() {}
+
+func (*Command_MeasureVolumes) isCommand_Kind() {}
+
+func (*Command_TrimVolume) isCommand_Kind() {}
 
 // ReadFiles reads a file or a folder from the snapshots of one guest. The host replies at once, and then sends a
 // size-delimited GuestListing through the tunnel. The content follows: a file's bytes, or a folder as a tar archive.
@@ -12381,6 +12413,156 @@ func (x *OpenGuestStream) GetTunnel() string {
 	return ""
 }
 
+// MeasureVolumes asks for the space that volumes take. The reply's data is a VolumeSizes.
+type MeasureVolumes struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	VolumeIds     []string               `protobuf:"bytes,1,rep,name=volume_ids,json=volumeIds,proto3" json:"volume_ids,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *MeasureVolumes) Reset() {
+	*x = MeasureVolumes{}
+	mi := &file_agent_proto_msgTypes[120]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *MeasureVolumes) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*MeasureVolumes) ProtoMessage() {}
+
+func (x *MeasureVolumes) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[120]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use MeasureVolumes.ProtoReflect.Descriptor instead.
+func (*MeasureVolumes) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{120}
+}
+
+func (x *MeasureVolumes) GetVolumeIds() []string {
+	if x != nil {
+		return x.VolumeIds
+	}
+	return nil
+}
+
+type VolumeSizes struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Bytes         map[string]int64       `protobuf:"bytes,1,rep,name=bytes,proto3" json:"bytes,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"varint,2,opt,name=value"` // by volume ID; a volume that cannot be measured is missing
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *VolumeSizes) Reset() {
+	*x = VolumeSizes{}
+	mi := &file_agent_proto_msgTypes[121]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *VolumeSizes) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*VolumeSizes) ProtoMessage() {}
+
+func (x *VolumeSizes) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[121]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use VolumeSizes.ProtoReflect.Descriptor instead.
+func (*VolumeSizes) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{121}
+}
+
+func (x *VolumeSizes) GetBytes() map[string]int64 {
+	if x != nil {
+		return x.Bytes
+	}
+	return nil
+}
+
+// TrimVolume asks a guest to discard the free space of one of its volumes.
+type TrimVolume struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	VolumeId      string                 `protobuf:"bytes,1,opt,name=volume_id,json=volumeId,proto3" json:"volume_id,omitempty"`
+	InstanceId    string                 `protobuf:"bytes,2,opt,name=instance_id,json=instanceId,proto3" json:"instance_id,omitempty"`
+	Epoch         int64                  `protobuf:"varint,3,opt,name=epoch,proto3" json:"epoch,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *TrimVolume) Reset() {
+	*x = TrimVolume{}
+	mi := &file_agent_proto_msgTypes[122]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *TrimVolume) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*TrimVolume) ProtoMessage() {}
+
+func (x *TrimVolume) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[122]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use TrimVolume.ProtoReflect.Descriptor instead.
+func (*TrimVolume) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{122}
+}
+
+func (x *TrimVolume) GetVolumeId() string {
+	if x != nil {
+		return x.VolumeId
+	}
+	return ""
+}
+
+func (x *TrimVolume) GetInstanceId() string {
+	if x != nil {
+		return x.InstanceId
+	}
+	return ""
+}
+
+func (x *TrimVolume) GetEpoch() int64 {
+	if x != nil {
+		return x.Epoch
+	}
+	return 0
+}
+
 // Screenshot asks for a picture of a guest's screen. The reply's data is a JPEG.
 type Screenshot struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -12391,7 +12573,7 @@ type Screenshot struct {
 
 func (x *Screenshot) Reset() {
 	*x = Screenshot{}
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12403,7 +12585,7 @@ func (x *Screenshot) String() string {
 func (*Screenshot) ProtoMessage() {}
 
 func (x *Screenshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12416,7 +12598,7 @@ func (x *Screenshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Screenshot.ProtoReflect.Descriptor instead.
 func (*Screenshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{120}
+	return file_agent_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *Screenshot) GetInstanceId() string {
@@ -12435,7 +12617,7 @@ type Diagnose struct {
 
 func (x *Diagnose) Reset() {
 	*x = Diagnose{}
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12447,7 +12629,7 @@ func (x *Diagnose) String() string {
 func (*Diagnose) ProtoMessage() {}
 
 func (x *Diagnose) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12460,7 +12642,7 @@ func (x *Diagnose) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Diagnose.ProtoReflect.Descriptor instead.
 func (*Diagnose) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{121}
+	return file_agent_proto_rawDescGZIP(), []int{124}
 }
 
 // Survey asks for the host's hardware models, and for its kernel's log messages of the last period. The reply's data is a
@@ -12475,7 +12657,7 @@ type Survey struct {
 
 func (x *Survey) Reset() {
 	*x = Survey{}
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12487,7 +12669,7 @@ func (x *Survey) String() string {
 func (*Survey) ProtoMessage() {}
 
 func (x *Survey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12500,7 +12682,7 @@ func (x *Survey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Survey.ProtoReflect.Descriptor instead.
 func (*Survey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{122}
+	return file_agent_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *Survey) GetPeriodMs() int64 {
@@ -12537,7 +12719,7 @@ type HostSurvey struct {
 
 func (x *HostSurvey) Reset() {
 	*x = HostSurvey{}
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12549,7 +12731,7 @@ func (x *HostSurvey) String() string {
 func (*HostSurvey) ProtoMessage() {}
 
 func (x *HostSurvey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12562,7 +12744,7 @@ func (x *HostSurvey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostSurvey.ProtoReflect.Descriptor instead.
 func (*HostSurvey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{123}
+	return file_agent_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *HostSurvey) GetDenials() []string {
@@ -12653,7 +12835,7 @@ type ReadLoad struct {
 
 func (x *ReadLoad) Reset() {
 	*x = ReadLoad{}
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12665,7 +12847,7 @@ func (x *ReadLoad) String() string {
 func (*ReadLoad) ProtoMessage() {}
 
 func (x *ReadLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12678,7 +12860,7 @@ func (x *ReadLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadLoad.ProtoReflect.Descriptor instead.
 func (*ReadLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{124}
+	return file_agent_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *ReadLoad) GetPeriodMs() int64 {
@@ -12701,7 +12883,7 @@ type HostLoad struct {
 
 func (x *HostLoad) Reset() {
 	*x = HostLoad{}
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12713,7 +12895,7 @@ func (x *HostLoad) String() string {
 func (*HostLoad) ProtoMessage() {}
 
 func (x *HostLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12726,7 +12908,7 @@ func (x *HostLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad.ProtoReflect.Descriptor instead.
 func (*HostLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{125}
+	return file_agent_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *HostLoad) GetCpus() int32 {
@@ -12767,7 +12949,7 @@ type ReadVariables struct {
 
 func (x *ReadVariables) Reset() {
 	*x = ReadVariables{}
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12779,7 +12961,7 @@ func (x *ReadVariables) String() string {
 func (*ReadVariables) ProtoMessage() {}
 
 func (x *ReadVariables) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12792,7 +12974,7 @@ func (x *ReadVariables) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadVariables.ProtoReflect.Descriptor instead.
 func (*ReadVariables) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{126}
+	return file_agent_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *ReadVariables) GetInstanceId() string {
@@ -12813,7 +12995,7 @@ type SetAside struct {
 
 func (x *SetAside) Reset() {
 	*x = SetAside{}
-	mi := &file_agent_proto_msgTypes[127]
+	mi := &file_agent_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12825,7 +13007,7 @@ func (x *SetAside) String() string {
 func (*SetAside) ProtoMessage() {}
 
 func (x *SetAside) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[127]
+	mi := &file_agent_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12838,7 +13020,7 @@ func (x *SetAside) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetAside.ProtoReflect.Descriptor instead.
 func (*SetAside) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{127}
+	return file_agent_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *SetAside) GetVolumes() []string {
@@ -12859,7 +13041,7 @@ type MoveRepository struct {
 
 func (x *MoveRepository) Reset() {
 	*x = MoveRepository{}
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12871,7 +13053,7 @@ func (x *MoveRepository) String() string {
 func (*MoveRepository) ProtoMessage() {}
 
 func (x *MoveRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12884,7 +13066,7 @@ func (x *MoveRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveRepository.ProtoReflect.Descriptor instead.
 func (*MoveRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{128}
+	return file_agent_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *MoveRepository) GetPlace() string {
@@ -12907,7 +13089,7 @@ type KeepState struct {
 
 func (x *KeepState) Reset() {
 	*x = KeepState{}
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12919,7 +13101,7 @@ func (x *KeepState) String() string {
 func (*KeepState) ProtoMessage() {}
 
 func (x *KeepState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12932,7 +13114,7 @@ func (x *KeepState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeepState.ProtoReflect.Descriptor instead.
 func (*KeepState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{129}
+	return file_agent_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *KeepState) GetName() string {
@@ -12977,7 +13159,7 @@ type VerifySnapshot struct {
 
 func (x *VerifySnapshot) Reset() {
 	*x = VerifySnapshot{}
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12989,7 +13171,7 @@ func (x *VerifySnapshot) String() string {
 func (*VerifySnapshot) ProtoMessage() {}
 
 func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13002,7 +13184,7 @@ func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerifySnapshot.ProtoReflect.Descriptor instead.
 func (*VerifySnapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{130}
+	return file_agent_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *VerifySnapshot) GetSnapshot() string {
@@ -13049,7 +13231,7 @@ type ListBlocks struct {
 
 func (x *ListBlocks) Reset() {
 	*x = ListBlocks{}
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13061,7 +13243,7 @@ func (x *ListBlocks) String() string {
 func (*ListBlocks) ProtoMessage() {}
 
 func (x *ListBlocks) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13074,7 +13256,7 @@ func (x *ListBlocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBlocks.ProtoReflect.Descriptor instead.
 func (*ListBlocks) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{131}
+	return file_agent_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *ListBlocks) GetSnapshot() string {
@@ -13130,7 +13312,7 @@ type BlockList struct {
 
 func (x *BlockList) Reset() {
 	*x = BlockList{}
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13142,7 +13324,7 @@ func (x *BlockList) String() string {
 func (*BlockList) ProtoMessage() {}
 
 func (x *BlockList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13155,7 +13337,7 @@ func (x *BlockList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BlockList.ProtoReflect.Descriptor instead.
 func (*BlockList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{132}
+	return file_agent_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *BlockList) GetIndexes() []int64 {
@@ -13191,7 +13373,7 @@ type GetBlock struct {
 
 func (x *GetBlock) Reset() {
 	*x = GetBlock{}
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13203,7 +13385,7 @@ func (x *GetBlock) String() string {
 func (*GetBlock) ProtoMessage() {}
 
 func (x *GetBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13216,7 +13398,7 @@ func (x *GetBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetBlock.ProtoReflect.Descriptor instead.
 func (*GetBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{133}
+	return file_agent_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *GetBlock) GetSnapshot() string {
@@ -13254,7 +13436,7 @@ type PutBlock struct {
 
 func (x *PutBlock) Reset() {
 	*x = PutBlock{}
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13266,7 +13448,7 @@ func (x *PutBlock) String() string {
 func (*PutBlock) ProtoMessage() {}
 
 func (x *PutBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13279,7 +13461,7 @@ func (x *PutBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutBlock.ProtoReflect.Descriptor instead.
 func (*PutBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{134}
+	return file_agent_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *PutBlock) GetSnapshot() string {
@@ -13328,7 +13510,7 @@ type EndKept struct {
 
 func (x *EndKept) Reset() {
 	*x = EndKept{}
-	mi := &file_agent_proto_msgTypes[135]
+	mi := &file_agent_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13340,7 +13522,7 @@ func (x *EndKept) String() string {
 func (*EndKept) ProtoMessage() {}
 
 func (x *EndKept) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[135]
+	mi := &file_agent_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13353,7 +13535,7 @@ func (x *EndKept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndKept.ProtoReflect.Descriptor instead.
 func (*EndKept) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{135}
+	return file_agent_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *EndKept) GetInstanceId() string {
@@ -13380,7 +13562,7 @@ type ConsoleOutput struct {
 
 func (x *ConsoleOutput) Reset() {
 	*x = ConsoleOutput{}
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13392,7 +13574,7 @@ func (x *ConsoleOutput) String() string {
 func (*ConsoleOutput) ProtoMessage() {}
 
 func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13405,7 +13587,7 @@ func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsoleOutput.ProtoReflect.Descriptor instead.
 func (*ConsoleOutput) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{136}
+	return file_agent_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *ConsoleOutput) GetInstanceId() string {
@@ -13432,7 +13614,7 @@ type OpenConsole struct {
 
 func (x *OpenConsole) Reset() {
 	*x = OpenConsole{}
-	mi := &file_agent_proto_msgTypes[137]
+	mi := &file_agent_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13444,7 +13626,7 @@ func (x *OpenConsole) String() string {
 func (*OpenConsole) ProtoMessage() {}
 
 func (x *OpenConsole) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[137]
+	mi := &file_agent_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13457,7 +13639,7 @@ func (x *OpenConsole) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenConsole.ProtoReflect.Descriptor instead.
 func (*OpenConsole) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{137}
+	return file_agent_proto_rawDescGZIP(), []int{140}
 }
 
 func (x *OpenConsole) GetInstanceId() string {
@@ -13485,7 +13667,7 @@ type OpenScreen struct {
 
 func (x *OpenScreen) Reset() {
 	*x = OpenScreen{}
-	mi := &file_agent_proto_msgTypes[138]
+	mi := &file_agent_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13497,7 +13679,7 @@ func (x *OpenScreen) String() string {
 func (*OpenScreen) ProtoMessage() {}
 
 func (x *OpenScreen) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[138]
+	mi := &file_agent_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13510,7 +13692,7 @@ func (x *OpenScreen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenScreen.ProtoReflect.Descriptor instead.
 func (*OpenScreen) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{138}
+	return file_agent_proto_rawDescGZIP(), []int{141}
 }
 
 func (x *OpenScreen) GetInstanceId() string {
@@ -13541,7 +13723,7 @@ type OpenTunnel struct {
 
 func (x *OpenTunnel) Reset() {
 	*x = OpenTunnel{}
-	mi := &file_agent_proto_msgTypes[139]
+	mi := &file_agent_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13553,7 +13735,7 @@ func (x *OpenTunnel) String() string {
 func (*OpenTunnel) ProtoMessage() {}
 
 func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[139]
+	mi := &file_agent_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13566,7 +13748,7 @@ func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenTunnel.ProtoReflect.Descriptor instead.
 func (*OpenTunnel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{139}
+	return file_agent_proto_rawDescGZIP(), []int{142}
 }
 
 func (x *OpenTunnel) GetTunnel() string {
@@ -13606,7 +13788,7 @@ type ExplainBoot struct {
 
 func (x *ExplainBoot) Reset() {
 	*x = ExplainBoot{}
-	mi := &file_agent_proto_msgTypes[140]
+	mi := &file_agent_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13618,7 +13800,7 @@ func (x *ExplainBoot) String() string {
 func (*ExplainBoot) ProtoMessage() {}
 
 func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[140]
+	mi := &file_agent_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13631,7 +13813,7 @@ func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainBoot.ProtoReflect.Descriptor instead.
 func (*ExplainBoot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{140}
+	return file_agent_proto_rawDescGZIP(), []int{143}
 }
 
 func (x *ExplainBoot) GetInstanceId() string {
@@ -13658,7 +13840,7 @@ type Probe struct {
 
 func (x *Probe) Reset() {
 	*x = Probe{}
-	mi := &file_agent_proto_msgTypes[141]
+	mi := &file_agent_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13670,7 +13852,7 @@ func (x *Probe) String() string {
 func (*Probe) ProtoMessage() {}
 
 func (x *Probe) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[141]
+	mi := &file_agent_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13683,7 +13865,7 @@ func (x *Probe) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Probe.ProtoReflect.Descriptor instead.
 func (*Probe) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{141}
+	return file_agent_proto_rawDescGZIP(), []int{144}
 }
 
 func (x *Probe) GetVpcId() string {
@@ -13757,7 +13939,7 @@ type ProbeResult struct {
 
 func (x *ProbeResult) Reset() {
 	*x = ProbeResult{}
-	mi := &file_agent_proto_msgTypes[142]
+	mi := &file_agent_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13769,7 +13951,7 @@ func (x *ProbeResult) String() string {
 func (*ProbeResult) ProtoMessage() {}
 
 func (x *ProbeResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[142]
+	mi := &file_agent_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13782,7 +13964,7 @@ func (x *ProbeResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProbeResult.ProtoReflect.Descriptor instead.
 func (*ProbeResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{142}
+	return file_agent_proto_rawDescGZIP(), []int{145}
 }
 
 func (x *ProbeResult) GetSourcePort() int32 {
@@ -13840,7 +14022,7 @@ type Counter struct {
 
 func (x *Counter) Reset() {
 	*x = Counter{}
-	mi := &file_agent_proto_msgTypes[143]
+	mi := &file_agent_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13852,7 +14034,7 @@ func (x *Counter) String() string {
 func (*Counter) ProtoMessage() {}
 
 func (x *Counter) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[143]
+	mi := &file_agent_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13865,7 +14047,7 @@ func (x *Counter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Counter.ProtoReflect.Descriptor instead.
 func (*Counter) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{143}
+	return file_agent_proto_rawDescGZIP(), []int{146}
 }
 
 func (x *Counter) GetVpcId() string {
@@ -13907,7 +14089,7 @@ type Watch struct {
 
 func (x *Watch) Reset() {
 	*x = Watch{}
-	mi := &file_agent_proto_msgTypes[144]
+	mi := &file_agent_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13919,7 +14101,7 @@ func (x *Watch) String() string {
 func (*Watch) ProtoMessage() {}
 
 func (x *Watch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[144]
+	mi := &file_agent_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13932,7 +14114,7 @@ func (x *Watch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Watch.ProtoReflect.Descriptor instead.
 func (*Watch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{144}
+	return file_agent_proto_rawDescGZIP(), []int{147}
 }
 
 func (x *Watch) GetName() string {
@@ -13995,7 +14177,7 @@ type EndWatch struct {
 
 func (x *EndWatch) Reset() {
 	*x = EndWatch{}
-	mi := &file_agent_proto_msgTypes[145]
+	mi := &file_agent_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14007,7 +14189,7 @@ func (x *EndWatch) String() string {
 func (*EndWatch) ProtoMessage() {}
 
 func (x *EndWatch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[145]
+	mi := &file_agent_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14020,7 +14202,7 @@ func (x *EndWatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndWatch.ProtoReflect.Descriptor instead.
 func (*EndWatch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{145}
+	return file_agent_proto_rawDescGZIP(), []int{148}
 }
 
 func (x *EndWatch) GetName() string {
@@ -14053,7 +14235,7 @@ type WatchResult struct {
 
 func (x *WatchResult) Reset() {
 	*x = WatchResult{}
-	mi := &file_agent_proto_msgTypes[146]
+	mi := &file_agent_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14065,7 +14247,7 @@ func (x *WatchResult) String() string {
 func (*WatchResult) ProtoMessage() {}
 
 func (x *WatchResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[146]
+	mi := &file_agent_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14078,7 +14260,7 @@ func (x *WatchResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchResult.ProtoReflect.Descriptor instead.
 func (*WatchResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{146}
+	return file_agent_proto_rawDescGZIP(), []int{149}
 }
 
 func (x *WatchResult) GetArrived() string {
@@ -14143,7 +14325,7 @@ type Sighting struct {
 
 func (x *Sighting) Reset() {
 	*x = Sighting{}
-	mi := &file_agent_proto_msgTypes[147]
+	mi := &file_agent_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14155,7 +14337,7 @@ func (x *Sighting) String() string {
 func (*Sighting) ProtoMessage() {}
 
 func (x *Sighting) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[147]
+	mi := &file_agent_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14168,7 +14350,7 @@ func (x *Sighting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sighting.ProtoReflect.Descriptor instead.
 func (*Sighting) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{147}
+	return file_agent_proto_rawDescGZIP(), []int{150}
 }
 
 func (x *Sighting) GetLink() string {
@@ -14212,7 +14394,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_agent_proto_msgTypes[148]
+	mi := &file_agent_proto_msgTypes[151]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14224,7 +14406,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[148]
+	mi := &file_agent_proto_msgTypes[151]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14237,7 +14419,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{148}
+	return file_agent_proto_rawDescGZIP(), []int{151}
 }
 
 func (x *Reply) GetId() uint64 {
@@ -14288,7 +14470,7 @@ type Chunk struct {
 
 func (x *Chunk) Reset() {
 	*x = Chunk{}
-	mi := &file_agent_proto_msgTypes[149]
+	mi := &file_agent_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14300,7 +14482,7 @@ func (x *Chunk) String() string {
 func (*Chunk) ProtoMessage() {}
 
 func (x *Chunk) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[149]
+	mi := &file_agent_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14313,7 +14495,7 @@ func (x *Chunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chunk.ProtoReflect.Descriptor instead.
 func (*Chunk) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{149}
+	return file_agent_proto_rawDescGZIP(), []int{152}
 }
 
 func (x *Chunk) GetTunnel() string {
@@ -14365,7 +14547,7 @@ type Visitor struct {
 
 func (x *Visitor) Reset() {
 	*x = Visitor{}
-	mi := &file_agent_proto_msgTypes[150]
+	mi := &file_agent_proto_msgTypes[153]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14377,7 +14559,7 @@ func (x *Visitor) String() string {
 func (*Visitor) ProtoMessage() {}
 
 func (x *Visitor) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[150]
+	mi := &file_agent_proto_msgTypes[153]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14390,7 +14572,7 @@ func (x *Visitor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Visitor.ProtoReflect.Descriptor instead.
 func (*Visitor) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{150}
+	return file_agent_proto_rawDescGZIP(), []int{153}
 }
 
 func (x *Visitor) GetEndpointNode() string {
@@ -14429,7 +14611,7 @@ type TrustRequest struct {
 
 func (x *TrustRequest) Reset() {
 	*x = TrustRequest{}
-	mi := &file_agent_proto_msgTypes[151]
+	mi := &file_agent_proto_msgTypes[154]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14441,7 +14623,7 @@ func (x *TrustRequest) String() string {
 func (*TrustRequest) ProtoMessage() {}
 
 func (x *TrustRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[151]
+	mi := &file_agent_proto_msgTypes[154]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14454,7 +14636,7 @@ func (x *TrustRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustRequest.ProtoReflect.Descriptor instead.
 func (*TrustRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{151}
+	return file_agent_proto_rawDescGZIP(), []int{154}
 }
 
 type TrustReply struct {
@@ -14466,7 +14648,7 @@ type TrustReply struct {
 
 func (x *TrustReply) Reset() {
 	*x = TrustReply{}
-	mi := &file_agent_proto_msgTypes[152]
+	mi := &file_agent_proto_msgTypes[155]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14478,7 +14660,7 @@ func (x *TrustReply) String() string {
 func (*TrustReply) ProtoMessage() {}
 
 func (x *TrustReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[152]
+	mi := &file_agent_proto_msgTypes[155]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14491,7 +14673,7 @@ func (x *TrustReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustReply.ProtoReflect.Descriptor instead.
 func (*TrustReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{152}
+	return file_agent_proto_rawDescGZIP(), []int{155}
 }
 
 func (x *TrustReply) GetPem() []byte {
@@ -14512,7 +14694,7 @@ type CredentialsRequest struct {
 
 func (x *CredentialsRequest) Reset() {
 	*x = CredentialsRequest{}
-	mi := &file_agent_proto_msgTypes[153]
+	mi := &file_agent_proto_msgTypes[156]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14524,7 +14706,7 @@ func (x *CredentialsRequest) String() string {
 func (*CredentialsRequest) ProtoMessage() {}
 
 func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[153]
+	mi := &file_agent_proto_msgTypes[156]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14537,7 +14719,7 @@ func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CredentialsRequest.ProtoReflect.Descriptor instead.
 func (*CredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{153}
+	return file_agent_proto_rawDescGZIP(), []int{156}
 }
 
 func (x *CredentialsRequest) GetHostId() string {
@@ -14569,7 +14751,7 @@ type RoleCredentials struct {
 
 func (x *RoleCredentials) Reset() {
 	*x = RoleCredentials{}
-	mi := &file_agent_proto_msgTypes[154]
+	mi := &file_agent_proto_msgTypes[157]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14581,7 +14763,7 @@ func (x *RoleCredentials) String() string {
 func (*RoleCredentials) ProtoMessage() {}
 
 func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[154]
+	mi := &file_agent_proto_msgTypes[157]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14594,7 +14776,7 @@ func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoleCredentials.ProtoReflect.Descriptor instead.
 func (*RoleCredentials) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{154}
+	return file_agent_proto_rawDescGZIP(), []int{157}
 }
 
 func (x *RoleCredentials) GetRole() string {
@@ -14650,7 +14832,7 @@ type ConnectKeysRequest struct {
 
 func (x *ConnectKeysRequest) Reset() {
 	*x = ConnectKeysRequest{}
-	mi := &file_agent_proto_msgTypes[155]
+	mi := &file_agent_proto_msgTypes[158]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14662,7 +14844,7 @@ func (x *ConnectKeysRequest) String() string {
 func (*ConnectKeysRequest) ProtoMessage() {}
 
 func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[155]
+	mi := &file_agent_proto_msgTypes[158]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14675,7 +14857,7 @@ func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysRequest.ProtoReflect.Descriptor instead.
 func (*ConnectKeysRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{155}
+	return file_agent_proto_rawDescGZIP(), []int{158}
 }
 
 func (x *ConnectKeysRequest) GetHostId() string {
@@ -14706,7 +14888,7 @@ type ConnectKeysReply struct {
 
 func (x *ConnectKeysReply) Reset() {
 	*x = ConnectKeysReply{}
-	mi := &file_agent_proto_msgTypes[156]
+	mi := &file_agent_proto_msgTypes[159]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14718,7 +14900,7 @@ func (x *ConnectKeysReply) String() string {
 func (*ConnectKeysReply) ProtoMessage() {}
 
 func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[156]
+	mi := &file_agent_proto_msgTypes[159]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14731,7 +14913,7 @@ func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysReply.ProtoReflect.Descriptor instead.
 func (*ConnectKeysReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{156}
+	return file_agent_proto_rawDescGZIP(), []int{159}
 }
 
 func (x *ConnectKeysReply) GetKeys() map[string]string {
@@ -14766,7 +14948,7 @@ type CephRequest struct {
 
 func (x *CephRequest) Reset() {
 	*x = CephRequest{}
-	mi := &file_agent_proto_msgTypes[157]
+	mi := &file_agent_proto_msgTypes[160]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14778,7 +14960,7 @@ func (x *CephRequest) String() string {
 func (*CephRequest) ProtoMessage() {}
 
 func (x *CephRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[157]
+	mi := &file_agent_proto_msgTypes[160]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14791,7 +14973,7 @@ func (x *CephRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CephRequest.ProtoReflect.Descriptor instead.
 func (*CephRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{157}
+	return file_agent_proto_rawDescGZIP(), []int{160}
 }
 
 func (x *CephRequest) GetJson() []byte {
@@ -14811,7 +14993,7 @@ type MeterReport struct {
 
 func (x *MeterReport) Reset() {
 	*x = MeterReport{}
-	mi := &file_agent_proto_msgTypes[158]
+	mi := &file_agent_proto_msgTypes[161]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14823,7 +15005,7 @@ func (x *MeterReport) String() string {
 func (*MeterReport) ProtoMessage() {}
 
 func (x *MeterReport) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[158]
+	mi := &file_agent_proto_msgTypes[161]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14836,7 +15018,7 @@ func (x *MeterReport) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MeterReport.ProtoReflect.Descriptor instead.
 func (*MeterReport) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{158}
+	return file_agent_proto_rawDescGZIP(), []int{161}
 }
 
 func (x *MeterReport) GetHostId() string {
@@ -14863,7 +15045,7 @@ type NUMANode_HugePages struct {
 
 func (x *NUMANode_HugePages) Reset() {
 	*x = NUMANode_HugePages{}
-	mi := &file_agent_proto_msgTypes[160]
+	mi := &file_agent_proto_msgTypes[163]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14875,7 +15057,7 @@ func (x *NUMANode_HugePages) String() string {
 func (*NUMANode_HugePages) ProtoMessage() {}
 
 func (x *NUMANode_HugePages) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[160]
+	mi := &file_agent_proto_msgTypes[163]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14924,7 +15106,7 @@ type Balancer_Listener struct {
 
 func (x *Balancer_Listener) Reset() {
 	*x = Balancer_Listener{}
-	mi := &file_agent_proto_msgTypes[164]
+	mi := &file_agent_proto_msgTypes[167]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14936,7 +15118,7 @@ func (x *Balancer_Listener) String() string {
 func (*Balancer_Listener) ProtoMessage() {}
 
 func (x *Balancer_Listener) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[164]
+	mi := &file_agent_proto_msgTypes[167]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15046,7 +15228,7 @@ type Balancer_Route struct {
 
 func (x *Balancer_Route) Reset() {
 	*x = Balancer_Route{}
-	mi := &file_agent_proto_msgTypes[165]
+	mi := &file_agent_proto_msgTypes[168]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15058,7 +15240,7 @@ func (x *Balancer_Route) String() string {
 func (*Balancer_Route) ProtoMessage() {}
 
 func (x *Balancer_Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[165]
+	mi := &file_agent_proto_msgTypes[168]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15147,7 +15329,7 @@ type Balancer_Rewrite struct {
 
 func (x *Balancer_Rewrite) Reset() {
 	*x = Balancer_Rewrite{}
-	mi := &file_agent_proto_msgTypes[166]
+	mi := &file_agent_proto_msgTypes[169]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15159,7 +15341,7 @@ func (x *Balancer_Rewrite) String() string {
 func (*Balancer_Rewrite) ProtoMessage() {}
 
 func (x *Balancer_Rewrite) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[166]
+	mi := &file_agent_proto_msgTypes[169]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15201,7 +15383,7 @@ type Balancer_Condition struct {
 
 func (x *Balancer_Condition) Reset() {
 	*x = Balancer_Condition{}
-	mi := &file_agent_proto_msgTypes[167]
+	mi := &file_agent_proto_msgTypes[170]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15213,7 +15395,7 @@ func (x *Balancer_Condition) String() string {
 func (*Balancer_Condition) ProtoMessage() {}
 
 func (x *Balancer_Condition) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[167]
+	mi := &file_agent_proto_msgTypes[170]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15267,7 +15449,7 @@ type Balancer_Share struct {
 
 func (x *Balancer_Share) Reset() {
 	*x = Balancer_Share{}
-	mi := &file_agent_proto_msgTypes[168]
+	mi := &file_agent_proto_msgTypes[171]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15279,7 +15461,7 @@ func (x *Balancer_Share) String() string {
 func (*Balancer_Share) ProtoMessage() {}
 
 func (x *Balancer_Share) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[168]
+	mi := &file_agent_proto_msgTypes[171]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15324,7 +15506,7 @@ type Balancer_TargetGroup struct {
 
 func (x *Balancer_TargetGroup) Reset() {
 	*x = Balancer_TargetGroup{}
-	mi := &file_agent_proto_msgTypes[169]
+	mi := &file_agent_proto_msgTypes[172]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15336,7 +15518,7 @@ func (x *Balancer_TargetGroup) String() string {
 func (*Balancer_TargetGroup) ProtoMessage() {}
 
 func (x *Balancer_TargetGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[169]
+	mi := &file_agent_proto_msgTypes[172]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15417,7 +15599,7 @@ type Balancer_Check struct {
 
 func (x *Balancer_Check) Reset() {
 	*x = Balancer_Check{}
-	mi := &file_agent_proto_msgTypes[170]
+	mi := &file_agent_proto_msgTypes[173]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15429,7 +15611,7 @@ func (x *Balancer_Check) String() string {
 func (*Balancer_Check) ProtoMessage() {}
 
 func (x *Balancer_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[170]
+	mi := &file_agent_proto_msgTypes[173]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15515,7 +15697,7 @@ type Balancer_Target struct {
 
 func (x *Balancer_Target) Reset() {
 	*x = Balancer_Target{}
-	mi := &file_agent_proto_msgTypes[171]
+	mi := &file_agent_proto_msgTypes[174]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15527,7 +15709,7 @@ func (x *Balancer_Target) String() string {
 func (*Balancer_Target) ProtoMessage() {}
 
 func (x *Balancer_Target) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[171]
+	mi := &file_agent_proto_msgTypes[174]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15596,7 +15778,7 @@ type NodeStatus_Health struct {
 
 func (x *NodeStatus_Health) Reset() {
 	*x = NodeStatus_Health{}
-	mi := &file_agent_proto_msgTypes[175]
+	mi := &file_agent_proto_msgTypes[178]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15608,7 +15790,7 @@ func (x *NodeStatus_Health) String() string {
 func (*NodeStatus_Health) ProtoMessage() {}
 
 func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[175]
+	mi := &file_agent_proto_msgTypes[178]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15655,7 +15837,7 @@ type HoldSnapshots_Check struct {
 
 func (x *HoldSnapshots_Check) Reset() {
 	*x = HoldSnapshots_Check{}
-	mi := &file_agent_proto_msgTypes[178]
+	mi := &file_agent_proto_msgTypes[181]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15667,7 +15849,7 @@ func (x *HoldSnapshots_Check) String() string {
 func (*HoldSnapshots_Check) ProtoMessage() {}
 
 func (x *HoldSnapshots_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[178]
+	mi := &file_agent_proto_msgTypes[181]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15711,7 +15893,7 @@ type Mirror_Session struct {
 
 func (x *Mirror_Session) Reset() {
 	*x = Mirror_Session{}
-	mi := &file_agent_proto_msgTypes[180]
+	mi := &file_agent_proto_msgTypes[183]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15723,7 +15905,7 @@ func (x *Mirror_Session) String() string {
 func (*Mirror_Session) ProtoMessage() {}
 
 func (x *Mirror_Session) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[180]
+	mi := &file_agent_proto_msgTypes[183]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15796,7 +15978,7 @@ type Mirror_Rule struct {
 
 func (x *Mirror_Rule) Reset() {
 	*x = Mirror_Rule{}
-	mi := &file_agent_proto_msgTypes[181]
+	mi := &file_agent_proto_msgTypes[184]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15808,7 +15990,7 @@ func (x *Mirror_Rule) String() string {
 func (*Mirror_Rule) ProtoMessage() {}
 
 func (x *Mirror_Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[181]
+	mi := &file_agent_proto_msgTypes[184]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15883,7 +16065,7 @@ type Mirror_Ports struct {
 
 func (x *Mirror_Ports) Reset() {
 	*x = Mirror_Ports{}
-	mi := &file_agent_proto_msgTypes[182]
+	mi := &file_agent_proto_msgTypes[185]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15895,7 +16077,7 @@ func (x *Mirror_Ports) String() string {
 func (*Mirror_Ports) ProtoMessage() {}
 
 func (x *Mirror_Ports) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[182]
+	mi := &file_agent_proto_msgTypes[185]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15937,7 +16119,7 @@ type Encryption_Peer struct {
 
 func (x *Encryption_Peer) Reset() {
 	*x = Encryption_Peer{}
-	mi := &file_agent_proto_msgTypes[183]
+	mi := &file_agent_proto_msgTypes[186]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15949,7 +16131,7 @@ func (x *Encryption_Peer) String() string {
 func (*Encryption_Peer) ProtoMessage() {}
 
 func (x *Encryption_Peer) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[183]
+	mi := &file_agent_proto_msgTypes[186]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16003,7 +16185,7 @@ type ReadFiles_Snapshot struct {
 
 func (x *ReadFiles_Snapshot) Reset() {
 	*x = ReadFiles_Snapshot{}
-	mi := &file_agent_proto_msgTypes[184]
+	mi := &file_agent_proto_msgTypes[187]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16015,7 +16197,7 @@ func (x *ReadFiles_Snapshot) String() string {
 func (*ReadFiles_Snapshot) ProtoMessage() {}
 
 func (x *ReadFiles_Snapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[184]
+	mi := &file_agent_proto_msgTypes[187]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16056,7 +16238,7 @@ type HostLoad_Sample struct {
 
 func (x *HostLoad_Sample) Reset() {
 	*x = HostLoad_Sample{}
-	mi := &file_agent_proto_msgTypes[185]
+	mi := &file_agent_proto_msgTypes[189]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16068,7 +16250,7 @@ func (x *HostLoad_Sample) String() string {
 func (*HostLoad_Sample) ProtoMessage() {}
 
 func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[185]
+	mi := &file_agent_proto_msgTypes[189]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16081,7 +16263,7 @@ func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Sample.ProtoReflect.Descriptor instead.
 func (*HostLoad_Sample) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{125, 0}
+	return file_agent_proto_rawDescGZIP(), []int{128, 0}
 }
 
 func (x *HostLoad_Sample) GetLengthMs() int64 {
@@ -16118,7 +16300,7 @@ type HostLoad_Guest struct {
 
 func (x *HostLoad_Guest) Reset() {
 	*x = HostLoad_Guest{}
-	mi := &file_agent_proto_msgTypes[186]
+	mi := &file_agent_proto_msgTypes[190]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16130,7 +16312,7 @@ func (x *HostLoad_Guest) String() string {
 func (*HostLoad_Guest) ProtoMessage() {}
 
 func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[186]
+	mi := &file_agent_proto_msgTypes[190]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16143,7 +16325,7 @@ func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Guest.ProtoReflect.Descriptor instead.
 func (*HostLoad_Guest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{125, 1}
+	return file_agent_proto_rawDescGZIP(), []int{128, 1}
 }
 
 func (x *HostLoad_Guest) GetInstanceId() string {
@@ -16185,7 +16367,7 @@ type MeterReport_Reading struct {
 
 func (x *MeterReport_Reading) Reset() {
 	*x = MeterReport_Reading{}
-	mi := &file_agent_proto_msgTypes[189]
+	mi := &file_agent_proto_msgTypes[193]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16197,7 +16379,7 @@ func (x *MeterReport_Reading) String() string {
 func (*MeterReport_Reading) ProtoMessage() {}
 
 func (x *MeterReport_Reading) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[189]
+	mi := &file_agent_proto_msgTypes[193]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16210,7 +16392,7 @@ func (x *MeterReport_Reading) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MeterReport_Reading.ProtoReflect.Descriptor instead.
 func (*MeterReport_Reading) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{158, 0}
+	return file_agent_proto_rawDescGZIP(), []int{161, 0}
 }
 
 func (x *MeterReport_Reading) GetVpcId() string {
@@ -17477,7 +17659,7 @@ const file_agent_proto_rawDesc = "" +
 	"\tCOMPLETED\x10\x01\x12\n" +
 	"\n" +
 	"\x06FAILED\x10\x02\x12\b\n" +
-	"\x04GONE\x10\x03\"\xfa\x10\n" +
+	"\x04GONE\x10\x03\"\x84\x12\n" +
 	"\aCommand\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12E\n" +
 	"\x0econsole_output\x18\x02 \x01(\v2\x1c.mica.agent.v1.ConsoleOutputH\x00R\rconsoleOutput\x12?\n" +
@@ -17526,7 +17708,10 @@ const file_agent_proto_rawDesc = "" +
 	"read_files\x18\x88\x0e \x01(\v2\x18.mica.agent.v1.ReadFilesH\x00R\treadFiles\x121\n" +
 	"\x04ceph\x18\xd0\x0f \x01(\v2\x1a.mica.agent.v1.CephRequestH\x00R\x04ceph\x12\x19\n" +
 	"\x06upkeep\x18\xfc\x11 \x01(\fH\x00R\x06upkeep\x120\n" +
-	"\x06survey\x18\xe0\x12 \x01(\v2\x15.mica.agent.v1.SurveyH\x00R\x06surveyB\x06\n" +
+	"\x06survey\x18\xe0\x12 \x01(\v2\x15.mica.agent.v1.SurveyH\x00R\x06survey\x12I\n" +
+	"\x0fmeasure_volumes\x18\xf0\x15 \x01(\v2\x1d.mica.agent.v1.MeasureVolumesH\x00R\x0emeasureVolumes\x12=\n" +
+	"\vtrim_volume\x18\xf1\x15 \x01(\v2\x19.mica.agent.v1.TrimVolumeH\x00R\n" +
+	"trimVolumeB\x06\n" +
 	"\x04kind\"\xa5\x02\n" +
 	"\tReadFiles\x12\x16\n" +
 	"\x06tunnel\x18\x01 \x01(\tR\x06tunnel\x12?\n" +
@@ -17568,7 +17753,22 @@ const file_agent_proto_rawDesc = "" +
 	"\x06script\x18\x03 \x01(\fR\x06script\"W\n" +
 	"\x0fOpenGuestStream\x12,\n" +
 	"\x04exec\x18\x01 \x01(\v2\x18.mica.agent.v1.GuestExecR\x04exec\x12\x16\n" +
-	"\x06tunnel\x18\x02 \x01(\tR\x06tunnel\"-\n" +
+	"\x06tunnel\x18\x02 \x01(\tR\x06tunnel\"/\n" +
+	"\x0eMeasureVolumes\x12\x1d\n" +
+	"\n" +
+	"volume_ids\x18\x01 \x03(\tR\tvolumeIds\"\x84\x01\n" +
+	"\vVolumeSizes\x12;\n" +
+	"\x05bytes\x18\x01 \x03(\v2%.mica.agent.v1.VolumeSizes.BytesEntryR\x05bytes\x1a8\n" +
+	"\n" +
+	"BytesEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\x03R\x05value:\x028\x01\"`\n" +
+	"\n" +
+	"TrimVolume\x12\x1b\n" +
+	"\tvolume_id\x18\x01 \x01(\tR\bvolumeId\x12\x1f\n" +
+	"\vinstance_id\x18\x02 \x01(\tR\n" +
+	"instanceId\x12\x14\n" +
+	"\x05epoch\x18\x03 \x01(\x03R\x05epoch\"-\n" +
 	"\n" +
 	"Screenshot\x12\x1f\n" +
 	"\vinstance_id\x18\x01 \x01(\tR\n" +
@@ -17821,7 +18021,7 @@ func file_agent_proto_rawDescGZIP() []byte {
 }
 
 var file_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 9)
-var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 191)
+var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 195)
 var file_agent_proto_goTypes = []any{
 	(Boot_Want)(0),               // 0: mica.agent.v1.Boot.Want
 	(Hardware_Nested)(0),         // 1: mica.agent.v1.Hardware.Nested
@@ -17952,96 +18152,100 @@ var file_agent_proto_goTypes = []any{
 	(*ReadTPM)(nil),              // 126: mica.agent.v1.ReadTPM
 	(*GuestExec)(nil),            // 127: mica.agent.v1.GuestExec
 	(*OpenGuestStream)(nil),      // 128: mica.agent.v1.OpenGuestStream
-	(*Screenshot)(nil),           // 129: mica.agent.v1.Screenshot
-	(*Diagnose)(nil),             // 130: mica.agent.v1.Diagnose
-	(*Survey)(nil),               // 131: mica.agent.v1.Survey
-	(*HostSurvey)(nil),           // 132: mica.agent.v1.HostSurvey
-	(*ReadLoad)(nil),             // 133: mica.agent.v1.ReadLoad
-	(*HostLoad)(nil),             // 134: mica.agent.v1.HostLoad
-	(*ReadVariables)(nil),        // 135: mica.agent.v1.ReadVariables
-	(*SetAside)(nil),             // 136: mica.agent.v1.SetAside
-	(*MoveRepository)(nil),       // 137: mica.agent.v1.MoveRepository
-	(*KeepState)(nil),            // 138: mica.agent.v1.KeepState
-	(*VerifySnapshot)(nil),       // 139: mica.agent.v1.VerifySnapshot
-	(*ListBlocks)(nil),           // 140: mica.agent.v1.ListBlocks
-	(*BlockList)(nil),            // 141: mica.agent.v1.BlockList
-	(*GetBlock)(nil),             // 142: mica.agent.v1.GetBlock
-	(*PutBlock)(nil),             // 143: mica.agent.v1.PutBlock
-	(*EndKept)(nil),              // 144: mica.agent.v1.EndKept
-	(*ConsoleOutput)(nil),        // 145: mica.agent.v1.ConsoleOutput
-	(*OpenConsole)(nil),          // 146: mica.agent.v1.OpenConsole
-	(*OpenScreen)(nil),           // 147: mica.agent.v1.OpenScreen
-	(*OpenTunnel)(nil),           // 148: mica.agent.v1.OpenTunnel
-	(*ExplainBoot)(nil),          // 149: mica.agent.v1.ExplainBoot
-	(*Probe)(nil),                // 150: mica.agent.v1.Probe
-	(*ProbeResult)(nil),          // 151: mica.agent.v1.ProbeResult
-	(*Counter)(nil),              // 152: mica.agent.v1.Counter
-	(*Watch)(nil),                // 153: mica.agent.v1.Watch
-	(*EndWatch)(nil),             // 154: mica.agent.v1.EndWatch
-	(*WatchResult)(nil),          // 155: mica.agent.v1.WatchResult
-	(*Sighting)(nil),             // 156: mica.agent.v1.Sighting
-	(*Reply)(nil),                // 157: mica.agent.v1.Reply
-	(*Chunk)(nil),                // 158: mica.agent.v1.Chunk
-	(*Visitor)(nil),              // 159: mica.agent.v1.Visitor
-	(*TrustRequest)(nil),         // 160: mica.agent.v1.TrustRequest
-	(*TrustReply)(nil),           // 161: mica.agent.v1.TrustReply
-	(*CredentialsRequest)(nil),   // 162: mica.agent.v1.CredentialsRequest
-	(*RoleCredentials)(nil),      // 163: mica.agent.v1.RoleCredentials
-	(*ConnectKeysRequest)(nil),   // 164: mica.agent.v1.ConnectKeysRequest
-	(*ConnectKeysReply)(nil),     // 165: mica.agent.v1.ConnectKeysReply
-	(*CephRequest)(nil),          // 166: mica.agent.v1.CephRequest
-	(*MeterReport)(nil),          // 167: mica.agent.v1.MeterReport
-	nil,                          // 168: mica.agent.v1.Measurement.ValuesEntry
-	(*NUMANode_HugePages)(nil),   // 169: mica.agent.v1.NUMANode.HugePages
-	nil,                          // 170: mica.agent.v1.Balancer.AttributesEntry
-	nil,                          // 171: mica.agent.v1.Balancer.PeersEntry
-	nil,                          // 172: mica.agent.v1.Balancer.LogTokensEntry
-	(*Balancer_Listener)(nil),    // 173: mica.agent.v1.Balancer.Listener
-	(*Balancer_Route)(nil),       // 174: mica.agent.v1.Balancer.Route
-	(*Balancer_Rewrite)(nil),     // 175: mica.agent.v1.Balancer.Rewrite
-	(*Balancer_Condition)(nil),   // 176: mica.agent.v1.Balancer.Condition
-	(*Balancer_Share)(nil),       // 177: mica.agent.v1.Balancer.Share
-	(*Balancer_TargetGroup)(nil), // 178: mica.agent.v1.Balancer.TargetGroup
-	(*Balancer_Check)(nil),       // 179: mica.agent.v1.Balancer.Check
-	(*Balancer_Target)(nil),      // 180: mica.agent.v1.Balancer.Target
-	nil,                          // 181: mica.agent.v1.Balancer.Listener.AttributesEntry
-	nil,                          // 182: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	nil,                          // 183: mica.agent.v1.NodeStatus.TargetsEntry
-	(*NodeStatus_Health)(nil),    // 184: mica.agent.v1.NodeStatus.Health
-	nil,                          // 185: mica.agent.v1.Metadata.TagsEntry
-	nil,                          // 186: mica.agent.v1.Metadata.NoticesEntry
-	(*HoldSnapshots_Check)(nil),  // 187: mica.agent.v1.HoldSnapshots.Check
-	nil,                          // 188: mica.agent.v1.HeldSnapshots.DamageEntry
-	(*Mirror_Session)(nil),       // 189: mica.agent.v1.Mirror.Session
-	(*Mirror_Rule)(nil),          // 190: mica.agent.v1.Mirror.Rule
-	(*Mirror_Ports)(nil),         // 191: mica.agent.v1.Mirror.Ports
-	(*Encryption_Peer)(nil),      // 192: mica.agent.v1.Encryption.Peer
-	(*ReadFiles_Snapshot)(nil),   // 193: mica.agent.v1.ReadFiles.Snapshot
-	(*HostLoad_Sample)(nil),      // 194: mica.agent.v1.HostLoad.Sample
-	(*HostLoad_Guest)(nil),       // 195: mica.agent.v1.HostLoad.Guest
-	nil,                          // 196: mica.agent.v1.ConnectKeysReply.KeysEntry
-	nil,                          // 197: mica.agent.v1.ConnectKeysReply.StaplesEntry
-	(*MeterReport_Reading)(nil),  // 198: mica.agent.v1.MeterReport.Reading
-	nil,                          // 199: mica.agent.v1.MeterReport.Reading.BytesEntry
-	(*RecordSet)(nil),            // 200: mica.agent.v1.RecordSet
-	(*RouterBox)(nil),            // 201: mica.agent.v1.RouterBox
-	(*ProbeSettings)(nil),        // 202: mica.agent.v1.ProbeSettings
-	(*CPUCredits)(nil),           // 203: mica.agent.v1.CPUCredits
-	(*VPNTunnelStatus)(nil),      // 204: mica.agent.v1.VPNTunnelStatus
-	(*Identity)(nil),             // 205: mica.agent.v1.Identity
-	(*TransitPeer)(nil),          // 206: mica.agent.v1.TransitPeer
-	(*HostedZone)(nil),           // 207: mica.agent.v1.HostedZone
-	(*StatusCheck)(nil),          // 208: mica.agent.v1.StatusCheck
-	(*UseRepository)(nil),        // 209: mica.agent.v1.UseRepository
-	(*RepositoryCall)(nil),       // 210: mica.agent.v1.RepositoryCall
+	(*MeasureVolumes)(nil),       // 129: mica.agent.v1.MeasureVolumes
+	(*VolumeSizes)(nil),          // 130: mica.agent.v1.VolumeSizes
+	(*TrimVolume)(nil),           // 131: mica.agent.v1.TrimVolume
+	(*Screenshot)(nil),           // 132: mica.agent.v1.Screenshot
+	(*Diagnose)(nil),             // 133: mica.agent.v1.Diagnose
+	(*Survey)(nil),               // 134: mica.agent.v1.Survey
+	(*HostSurvey)(nil),           // 135: mica.agent.v1.HostSurvey
+	(*ReadLoad)(nil),             // 136: mica.agent.v1.ReadLoad
+	(*HostLoad)(nil),             // 137: mica.agent.v1.HostLoad
+	(*ReadVariables)(nil),        // 138: mica.agent.v1.ReadVariables
+	(*SetAside)(nil),             // 139: mica.agent.v1.SetAside
+	(*MoveRepository)(nil),       // 140: mica.agent.v1.MoveRepository
+	(*KeepState)(nil),            // 141: mica.agent.v1.KeepState
+	(*VerifySnapshot)(nil),       // 142: mica.agent.v1.VerifySnapshot
+	(*ListBlocks)(nil),           // 143: mica.agent.v1.ListBlocks
+	(*BlockList)(nil),            // 144: mica.agent.v1.BlockList
+	(*GetBlock)(nil),             // 145: mica.agent.v1.GetBlock
+	(*PutBlock)(nil),             // 146: mica.agent.v1.PutBlock
+	(*EndKept)(nil),              // 147: mica.agent.v1.EndKept
+	(*ConsoleOutput)(nil),        // 148: mica.agent.v1.ConsoleOutput
+	(*OpenConsole)(nil),          // 149: mica.agent.v1.OpenConsole
+	(*OpenScreen)(nil),           // 150: mica.agent.v1.OpenScreen
+	(*OpenTunnel)(nil),           // 151: mica.agent.v1.OpenTunnel
+	(*ExplainBoot)(nil),          // 152: mica.agent.v1.ExplainBoot
+	(*Probe)(nil),                // 153: mica.agent.v1.Probe
+	(*ProbeResult)(nil),          // 154: mica.agent.v1.ProbeResult
+	(*Counter)(nil),              // 155: mica.agent.v1.Counter
+	(*Watch)(nil),                // 156: mica.agent.v1.Watch
+	(*EndWatch)(nil),             // 157: mica.agent.v1.EndWatch
+	(*WatchResult)(nil),          // 158: mica.agent.v1.WatchResult
+	(*Sighting)(nil),             // 159: mica.agent.v1.Sighting
+	(*Reply)(nil),                // 160: mica.agent.v1.Reply
+	(*Chunk)(nil),                // 161: mica.agent.v1.Chunk
+	(*Visitor)(nil),              // 162: mica.agent.v1.Visitor
+	(*TrustRequest)(nil),         // 163: mica.agent.v1.TrustRequest
+	(*TrustReply)(nil),           // 164: mica.agent.v1.TrustReply
+	(*CredentialsRequest)(nil),   // 165: mica.agent.v1.CredentialsRequest
+	(*RoleCredentials)(nil),      // 166: mica.agent.v1.RoleCredentials
+	(*ConnectKeysRequest)(nil),   // 167: mica.agent.v1.ConnectKeysRequest
+	(*ConnectKeysReply)(nil),     // 168: mica.agent.v1.ConnectKeysReply
+	(*CephRequest)(nil),          // 169: mica.agent.v1.CephRequest
+	(*MeterReport)(nil),          // 170: mica.agent.v1.MeterReport
+	nil,                          // 171: mica.agent.v1.Measurement.ValuesEntry
+	(*NUMANode_HugePages)(nil),   // 172: mica.agent.v1.NUMANode.HugePages
+	nil,                          // 173: mica.agent.v1.Balancer.AttributesEntry
+	nil,                          // 174: mica.agent.v1.Balancer.PeersEntry
+	nil,                          // 175: mica.agent.v1.Balancer.LogTokensEntry
+	(*Balancer_Listener)(nil),    // 176: mica.agent.v1.Balancer.Listener
+	(*Balancer_Route)(nil),       // 177: mica.agent.v1.Balancer.Route
+	(*Balancer_Rewrite)(nil),     // 178: mica.agent.v1.Balancer.Rewrite
+	(*Balancer_Condition)(nil),   // 179: mica.agent.v1.Balancer.Condition
+	(*Balancer_Share)(nil),       // 180: mica.agent.v1.Balancer.Share
+	(*Balancer_TargetGroup)(nil), // 181: mica.agent.v1.Balancer.TargetGroup
+	(*Balancer_Check)(nil),       // 182: mica.agent.v1.Balancer.Check
+	(*Balancer_Target)(nil),      // 183: mica.agent.v1.Balancer.Target
+	nil,                          // 184: mica.agent.v1.Balancer.Listener.AttributesEntry
+	nil,                          // 185: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	nil,                          // 186: mica.agent.v1.NodeStatus.TargetsEntry
+	(*NodeStatus_Health)(nil),    // 187: mica.agent.v1.NodeStatus.Health
+	nil,                          // 188: mica.agent.v1.Metadata.TagsEntry
+	nil,                          // 189: mica.agent.v1.Metadata.NoticesEntry
+	(*HoldSnapshots_Check)(nil),  // 190: mica.agent.v1.HoldSnapshots.Check
+	nil,                          // 191: mica.agent.v1.HeldSnapshots.DamageEntry
+	(*Mirror_Session)(nil),       // 192: mica.agent.v1.Mirror.Session
+	(*Mirror_Rule)(nil),          // 193: mica.agent.v1.Mirror.Rule
+	(*Mirror_Ports)(nil),         // 194: mica.agent.v1.Mirror.Ports
+	(*Encryption_Peer)(nil),      // 195: mica.agent.v1.Encryption.Peer
+	(*ReadFiles_Snapshot)(nil),   // 196: mica.agent.v1.ReadFiles.Snapshot
+	nil,                          // 197: mica.agent.v1.VolumeSizes.BytesEntry
+	(*HostLoad_Sample)(nil),      // 198: mica.agent.v1.HostLoad.Sample
+	(*HostLoad_Guest)(nil),       // 199: mica.agent.v1.HostLoad.Guest
+	nil,                          // 200: mica.agent.v1.ConnectKeysReply.KeysEntry
+	nil,                          // 201: mica.agent.v1.ConnectKeysReply.StaplesEntry
+	(*MeterReport_Reading)(nil),  // 202: mica.agent.v1.MeterReport.Reading
+	nil,                          // 203: mica.agent.v1.MeterReport.Reading.BytesEntry
+	(*RecordSet)(nil),            // 204: mica.agent.v1.RecordSet
+	(*RouterBox)(nil),            // 205: mica.agent.v1.RouterBox
+	(*ProbeSettings)(nil),        // 206: mica.agent.v1.ProbeSettings
+	(*CPUCredits)(nil),           // 207: mica.agent.v1.CPUCredits
+	(*VPNTunnelStatus)(nil),      // 208: mica.agent.v1.VPNTunnelStatus
+	(*Identity)(nil),             // 209: mica.agent.v1.Identity
+	(*TransitPeer)(nil),          // 210: mica.agent.v1.TransitPeer
+	(*HostedZone)(nil),           // 211: mica.agent.v1.HostedZone
+	(*StatusCheck)(nil),          // 212: mica.agent.v1.StatusCheck
+	(*UseRepository)(nil),        // 213: mica.agent.v1.UseRepository
+	(*RepositoryCall)(nil),       // 214: mica.agent.v1.RepositoryCall
 }
 var file_agent_proto_depIdxs = []int32{
 	10,  // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
-	168, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
+	171, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
 	20,  // 2: mica.agent.v1.FromAgent.hello:type_name -> mica.agent.v1.Hello
 	26,  // 3: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
 	104, // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
-	157, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
+	160, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
 	23,  // 6: mica.agent.v1.FromAgent.inventory:type_name -> mica.agent.v1.Inventory
 	22,  // 7: mica.agent.v1.ToAgent.welcome:type_name -> mica.agent.v1.Welcome
 	28,  // 8: mica.agent.v1.ToAgent.update:type_name -> mica.agent.v1.Update
@@ -18053,7 +18257,7 @@ var file_agent_proto_depIdxs = []int32{
 	19,  // 14: mica.agent.v1.Servers.servers:type_name -> mica.agent.v1.Server
 	21,  // 15: mica.agent.v1.Hello.nodes:type_name -> mica.agent.v1.NUMANode
 	25,  // 16: mica.agent.v1.Hello.history:type_name -> mica.agent.v1.History
-	169, // 17: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
+	172, // 17: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
 	25,  // 18: mica.agent.v1.Welcome.history:type_name -> mica.agent.v1.History
 	58,  // 19: mica.agent.v1.Inventory.volumes:type_name -> mica.agent.v1.Volume
 	24,  // 20: mica.agent.v1.Inventory.boots:type_name -> mica.agent.v1.LastBoot
@@ -18073,14 +18277,14 @@ var file_agent_proto_depIdxs = []int32{
 	91,  // 34: mica.agent.v1.Item.mirror:type_name -> mica.agent.v1.Mirror
 	42,  // 35: mica.agent.v1.Item.lan:type_name -> mica.agent.v1.LAN
 	102, // 36: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
-	200, // 37: mica.agent.v1.Item.record_set:type_name -> mica.agent.v1.RecordSet
+	204, // 37: mica.agent.v1.Item.record_set:type_name -> mica.agent.v1.RecordSet
 	76,  // 38: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
 	83,  // 39: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
 	81,  // 40: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
 	36,  // 41: mica.agent.v1.Item.template:type_name -> mica.agent.v1.Template
 	78,  // 42: mica.agent.v1.Item.incoming_replica:type_name -> mica.agent.v1.IncomingReplica
 	77,  // 43: mica.agent.v1.Item.held_disk:type_name -> mica.agent.v1.HeldDisk
-	201, // 44: mica.agent.v1.Item.router_box:type_name -> mica.agent.v1.RouterBox
+	205, // 44: mica.agent.v1.Item.router_box:type_name -> mica.agent.v1.RouterBox
 	0,   // 45: mica.agent.v1.Boot.want:type_name -> mica.agent.v1.Boot.Want
 	32,  // 46: mica.agent.v1.Boot.pinning:type_name -> mica.agent.v1.Pinning
 	41,  // 47: mica.agent.v1.Boot.interfaces:type_name -> mica.agent.v1.Interface
@@ -18091,8 +18295,8 @@ var file_agent_proto_depIdxs = []int32{
 	38,  // 52: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
 	113, // 53: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
 	31,  // 54: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
-	202, // 55: mica.agent.v1.Boot.probe_settings:type_name -> mica.agent.v1.ProbeSettings
-	203, // 56: mica.agent.v1.Boot.cpu_credits:type_name -> mica.agent.v1.CPUCredits
+	206, // 55: mica.agent.v1.Boot.probe_settings:type_name -> mica.agent.v1.ProbeSettings
+	207, // 56: mica.agent.v1.Boot.cpu_credits:type_name -> mica.agent.v1.CPUCredits
 	1,   // 57: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
 	34,  // 58: mica.agent.v1.Hardware.cpu_model:type_name -> mica.agent.v1.CPUModel
 	33,  // 59: mica.agent.v1.Hardware.peripherals:type_name -> mica.agent.v1.Peripherals
@@ -18107,18 +18311,18 @@ var file_agent_proto_depIdxs = []int32{
 	46,  // 68: mica.agent.v1.NATGateway.client_vpn:type_name -> mica.agent.v1.ClientVPN
 	51,  // 69: mica.agent.v1.NATGateway.service_link:type_name -> mica.agent.v1.ServiceLink
 	49,  // 70: mica.agent.v1.VPNConnectionList.connections:type_name -> mica.agent.v1.VPNConnection
-	170, // 71: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
-	173, // 72: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
-	178, // 73: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
-	171, // 74: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
-	172, // 75: mica.agent.v1.Balancer.log_tokens:type_name -> mica.agent.v1.Balancer.LogTokensEntry
-	183, // 76: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
-	204, // 77: mica.agent.v1.NodeStatus.tunnels:type_name -> mica.agent.v1.VPNTunnelStatus
-	185, // 78: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
+	173, // 71: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
+	176, // 72: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
+	181, // 73: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
+	174, // 74: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
+	175, // 75: mica.agent.v1.Balancer.log_tokens:type_name -> mica.agent.v1.Balancer.LogTokensEntry
+	186, // 76: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
+	208, // 77: mica.agent.v1.NodeStatus.tunnels:type_name -> mica.agent.v1.VPNTunnelStatus
+	188, // 78: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
 	56,  // 79: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
 	55,  // 80: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
-	186, // 81: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
-	205, // 82: mica.agent.v1.Metadata.identity:type_name -> mica.agent.v1.Identity
+	189, // 81: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
+	209, // 82: mica.agent.v1.Metadata.identity:type_name -> mica.agent.v1.Identity
 	57,  // 83: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
 	70,  // 84: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
 	71,  // 85: mica.agent.v1.Volume.snapshot_at:type_name -> mica.agent.v1.PeerRepository
@@ -18130,8 +18334,8 @@ var file_agent_proto_depIdxs = []int32{
 	3,   // 91: mica.agent.v1.ChangePool.kind:type_name -> mica.agent.v1.ChangePool.Kind
 	71,  // 92: mica.agent.v1.CopySnapshots.from:type_name -> mica.agent.v1.PeerRepository
 	71,  // 93: mica.agent.v1.HoldSnapshots.from:type_name -> mica.agent.v1.PeerRepository
-	187, // 94: mica.agent.v1.HoldSnapshots.check:type_name -> mica.agent.v1.HoldSnapshots.Check
-	188, // 95: mica.agent.v1.HeldSnapshots.damage:type_name -> mica.agent.v1.HeldSnapshots.DamageEntry
+	190, // 94: mica.agent.v1.HoldSnapshots.check:type_name -> mica.agent.v1.HoldSnapshots.Check
+	191, // 95: mica.agent.v1.HeldSnapshots.damage:type_name -> mica.agent.v1.HeldSnapshots.DamageEntry
 	82,  // 96: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
 	79,  // 97: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
 	71,  // 98: mica.agent.v1.Snapshot.to:type_name -> mica.agent.v1.PeerRepository
@@ -18144,14 +18348,14 @@ var file_agent_proto_depIdxs = []int32{
 	87,  // 105: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
 	52,  // 106: mica.agent.v1.VPC.forwarders:type_name -> mica.agent.v1.Forwarder
 	98,  // 107: mica.agent.v1.VPC.gateway_subnet:type_name -> mica.agent.v1.GatewaySubnet
-	206, // 108: mica.agent.v1.VPC.transit_peers:type_name -> mica.agent.v1.TransitPeer
+	210, // 108: mica.agent.v1.VPC.transit_peers:type_name -> mica.agent.v1.TransitPeer
 	95,  // 109: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
-	207, // 110: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
+	211, // 110: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
 	96,  // 111: mica.agent.v1.VPC.ipv6_only_subnets:type_name -> mica.agent.v1.Subnet
 	86,  // 112: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
 	86,  // 113: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
-	189, // 114: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
-	192, // 115: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
+	192, // 114: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
+	195, // 115: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
 	93,  // 116: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
 	97,  // 117: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
 	97,  // 118: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
@@ -18186,104 +18390,107 @@ var file_agent_proto_depIdxs = []int32{
 	4,   // 147: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
 	117, // 148: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
 	116, // 149: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
-	208, // 150: mica.agent.v1.BootStatus.status_check:type_name -> mica.agent.v1.StatusCheck
+	212, // 150: mica.agent.v1.BootStatus.status_check:type_name -> mica.agent.v1.StatusCheck
 	5,   // 151: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
 	6,   // 152: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
 	63,  // 153: mica.agent.v1.VolumeStatus.pool_move:type_name -> mica.agent.v1.PoolMoveStatus
 	7,   // 154: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
 	80,  // 155: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
-	145, // 156: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
-	146, // 157: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
-	149, // 158: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
-	150, // 159: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
-	153, // 160: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
-	154, // 161: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
-	144, // 162: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
-	140, // 163: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
-	142, // 164: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
-	143, // 165: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
-	137, // 166: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
-	138, // 167: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
-	139, // 168: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
-	147, // 169: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
-	135, // 170: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
-	148, // 171: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
+	148, // 156: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
+	149, // 157: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
+	152, // 158: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
+	153, // 159: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
+	156, // 160: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
+	157, // 161: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
+	147, // 162: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
+	143, // 163: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
+	145, // 164: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
+	146, // 165: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
+	140, // 166: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
+	141, // 167: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
+	142, // 168: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
+	150, // 169: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
+	138, // 170: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
+	151, // 171: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
 	47,  // 172: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
-	129, // 173: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
-	130, // 174: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
-	133, // 175: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
+	132, // 173: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
+	133, // 174: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
+	136, // 175: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
 	127, // 176: mica.agent.v1.Command.guest_exec:type_name -> mica.agent.v1.GuestExec
 	128, // 177: mica.agent.v1.Command.open_guest_stream:type_name -> mica.agent.v1.OpenGuestStream
-	209, // 178: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
-	210, // 179: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
-	136, // 180: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
+	213, // 178: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
+	214, // 179: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
+	139, // 180: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
 	72,  // 181: mica.agent.v1.Command.copy_snapshots:type_name -> mica.agent.v1.CopySnapshots
 	75,  // 182: mica.agent.v1.Command.remove_snapshots:type_name -> mica.agent.v1.RemoveSnapshots
 	73,  // 183: mica.agent.v1.Command.hold_snapshots:type_name -> mica.agent.v1.HoldSnapshots
 	126, // 184: mica.agent.v1.Command.read_tpm:type_name -> mica.agent.v1.ReadTPM
 	66,  // 185: mica.agent.v1.Command.change_pool:type_name -> mica.agent.v1.ChangePool
 	122, // 186: mica.agent.v1.Command.read_files:type_name -> mica.agent.v1.ReadFiles
-	166, // 187: mica.agent.v1.Command.ceph:type_name -> mica.agent.v1.CephRequest
-	131, // 188: mica.agent.v1.Command.survey:type_name -> mica.agent.v1.Survey
-	193, // 189: mica.agent.v1.ReadFiles.snapshots:type_name -> mica.agent.v1.ReadFiles.Snapshot
-	8,   // 190: mica.agent.v1.ReadFiles.want:type_name -> mica.agent.v1.ReadFiles.Want
-	124, // 191: mica.agent.v1.GuestListing.file:type_name -> mica.agent.v1.GuestFile
-	124, // 192: mica.agent.v1.GuestListing.entries:type_name -> mica.agent.v1.GuestFile
-	125, // 193: mica.agent.v1.GuestListing.filesystems:type_name -> mica.agent.v1.GuestFilesystem
-	127, // 194: mica.agent.v1.OpenGuestStream.exec:type_name -> mica.agent.v1.GuestExec
-	194, // 195: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
-	195, // 196: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
-	152, // 197: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
-	156, // 198: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
-	152, // 199: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
-	159, // 200: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
-	196, // 201: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
-	197, // 202: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
-	198, // 203: mica.agent.v1.MeterReport.readings:type_name -> mica.agent.v1.MeterReport.Reading
-	174, // 204: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
-	181, // 205: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
-	176, // 206: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
-	177, // 207: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
-	175, // 208: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	175, // 209: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	182, // 210: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	179, // 211: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
-	180, // 212: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
-	184, // 213: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
-	190, // 214: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
-	191, // 215: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
-	191, // 216: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
-	93,  // 217: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
-	199, // 218: mica.agent.v1.MeterReport.Reading.bytes:type_name -> mica.agent.v1.MeterReport.Reading.BytesEntry
-	15,  // 219: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
-	158, // 220: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
-	162, // 221: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
-	158, // 222: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
-	160, // 223: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
-	68,  // 224: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
-	164, // 225: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
-	9,   // 226: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
-	167, // 227: mica.agent.v1.Control.Meter:input_type -> mica.agent.v1.MeterReport
-	12,  // 228: mica.agent.v1.Control.PutLog:input_type -> mica.agent.v1.LogBatch
-	13,  // 229: mica.agent.v1.Control.ReadObject:input_type -> mica.agent.v1.ObjectData
-	13,  // 230: mica.agent.v1.Control.WriteObject:input_type -> mica.agent.v1.ObjectData
-	16,  // 231: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
-	158, // 232: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
-	163, // 233: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
-	158, // 234: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
-	161, // 235: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
-	69,  // 236: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
-	165, // 237: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
-	11,  // 238: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
-	11,  // 239: mica.agent.v1.Control.Meter:output_type -> mica.agent.v1.MeasureReply
-	14,  // 240: mica.agent.v1.Control.PutLog:output_type -> mica.agent.v1.Stored
-	13,  // 241: mica.agent.v1.Control.ReadObject:output_type -> mica.agent.v1.ObjectData
-	14,  // 242: mica.agent.v1.Control.WriteObject:output_type -> mica.agent.v1.Stored
-	231, // [231:243] is the sub-list for method output_type
-	219, // [219:231] is the sub-list for method input_type
-	219, // [219:219] is the sub-list for extension type_name
-	219, // [219:219] is the sub-list for extension extendee
-	0,   // [0:219] is the sub-list for field type_name
+	169, // 187: mica.agent.v1.Command.ceph:type_name -> mica.agent.v1.CephRequest
+	134, // 188: mica.agent.v1.Command.survey:type_name -> mica.agent.v1.Survey
+	129, // 189: mica.agent.v1.Command.measure_volumes:type_name -> mica.agent.v1.MeasureVolumes
+	131, // 190: mica.agent.v1.Command.trim_volume:type_name -> mica.agent.v1.TrimVolume
+	196, // 191: mica.agent.v1.ReadFiles.snapshots:type_name -> mica.agent.v1.ReadFiles.Snapshot
+	8,   // 192: mica.agent.v1.ReadFiles.want:type_name -> mica.agent.v1.ReadFiles.Want
+	124, // 193: mica.agent.v1.GuestListing.file:type_name -> mica.agent.v1.GuestFile
+	124, // 194: mica.agent.v1.GuestListing.entries:type_name -> mica.agent.v1.GuestFile
+	125, // 195: mica.agent.v1.GuestListing.filesystems:type_name -> mica.agent.v1.GuestFilesystem
+	127, // 196: mica.agent.v1.OpenGuestStream.exec:type_name -> mica.agent.v1.GuestExec
+	197, // 197: mica.agent.v1.VolumeSizes.bytes:type_name -> mica.agent.v1.VolumeSizes.BytesEntry
+	198, // 198: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
+	199, // 199: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
+	155, // 200: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
+	159, // 201: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
+	155, // 202: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
+	162, // 203: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
+	200, // 204: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
+	201, // 205: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
+	202, // 206: mica.agent.v1.MeterReport.readings:type_name -> mica.agent.v1.MeterReport.Reading
+	177, // 207: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
+	184, // 208: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
+	179, // 209: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
+	180, // 210: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
+	178, // 211: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	178, // 212: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	185, // 213: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	182, // 214: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
+	183, // 215: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
+	187, // 216: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
+	193, // 217: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
+	194, // 218: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
+	194, // 219: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
+	93,  // 220: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
+	203, // 221: mica.agent.v1.MeterReport.Reading.bytes:type_name -> mica.agent.v1.MeterReport.Reading.BytesEntry
+	15,  // 222: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
+	161, // 223: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
+	165, // 224: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
+	161, // 225: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
+	163, // 226: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
+	68,  // 227: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
+	167, // 228: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
+	9,   // 229: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
+	170, // 230: mica.agent.v1.Control.Meter:input_type -> mica.agent.v1.MeterReport
+	12,  // 231: mica.agent.v1.Control.PutLog:input_type -> mica.agent.v1.LogBatch
+	13,  // 232: mica.agent.v1.Control.ReadObject:input_type -> mica.agent.v1.ObjectData
+	13,  // 233: mica.agent.v1.Control.WriteObject:input_type -> mica.agent.v1.ObjectData
+	16,  // 234: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
+	161, // 235: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
+	166, // 236: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
+	161, // 237: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
+	164, // 238: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
+	69,  // 239: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
+	168, // 240: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
+	11,  // 241: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
+	11,  // 242: mica.agent.v1.Control.Meter:output_type -> mica.agent.v1.MeasureReply
+	14,  // 243: mica.agent.v1.Control.PutLog:output_type -> mica.agent.v1.Stored
+	13,  // 244: mica.agent.v1.Control.ReadObject:output_type -> mica.agent.v1.ObjectData
+	14,  // 245: mica.agent.v1.Control.WriteObject:output_type -> mica.agent.v1.Stored
+	234, // [234:246] is the sub-list for method output_type
+	222, // [222:234] is the sub-list for method input_type
+	222, // [222:222] is the sub-list for extension type_name
+	222, // [222:222] is the sub-list for extension extendee
+	0,   // [0:222] is the sub-list for field type_name
 }
 
 func init() { file_agent_proto_init() }
@@ -18372,6 +18579,8 @@ func file_agent_proto_init() {
 		(*Command_Ceph)(nil),
 		(*Command_Upkeep)(nil),
 		(*Command_Survey)(nil),
+		(*Command_MeasureVolumes)(nil),
+		(*Command_TrimVolume)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
@@ -18379,7 +18588,7 @@ func file_agent_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_agent_proto_rawDesc), len(file_agent_proto_rawDesc)),
 			NumEnums:      9,
-			NumMessages:   191,
+			NumMessages:   195,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -124,7 +124,7 @@ var Routes = slices.Concat(reads(
 	"rebalancing", "rebalancing/plan", "replication", "seal-keys", "self-tests/*", "sso", "sso/tests/*", "status", "strays", "tokens", "upgrade",
 	"vpn-connections",
 	"volumes/*/move", "cloud-settings", "cloud-settings/*", "replication/*", "clock",
-	"hosts/*/pools/*/plan", "hosts/*/volumes", "imports", "self-tests/*/report", "volume-moves", "volumes/*/move-plan",
+	"hosts/*/pools/*/plan", "hosts/*/volumes", "imports", "self-tests/*/report", "volume-moves", "volume-sizes", "volumes/*/move-plan",
 	"sites", "sites/*", "sites/*/copies", "sites/*/jobs/*", "site-loss",
 ), []Route{
 	{Pattern: "GET classes", Teachers: true},
@@ -240,6 +240,7 @@ var Routes = slices.Concat(reads(
 	{Pattern: "POST imports/*/resume", Audit: "ResumeMachineImport", Machines: logsIn},
 	{Pattern: "DELETE imports/*", Audit: "DeleteMachineImport"},
 
+	{Pattern: "POST volumes/*/trim", Audit: "TrimVolume"},
 	{Pattern: "POST volumes/*/move", Audit: "MoveVolume"},
 	{Pattern: "POST volumes/*/pool/*", Audit: "MoveVolume"},
 	{Pattern: "DELETE hosts/*/pools/*", Audit: "RemovePool"},

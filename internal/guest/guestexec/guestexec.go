@@ -74,7 +74,11 @@ func (a Agent) Version(ctx context.Context) (string, error) {
 // Run runs a script with /bin/sh, and returns its standard output. After an error, the script may or may not have run.
 // The script travels as standard input, because the guest's users can read command lines and the agent logs them.
 func (a Agent) Run(ctx context.Context, script string) ([]byte, error) {
-	ctx, cancel := context.WithTimeout(ctx, Timeout)
+	return a.runFor(ctx, Timeout, script)
+}
+
+func (a Agent) runFor(ctx context.Context, timeout time.Duration, script string) ([]byte, error) {
+	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	var started struct{ PID int64 }
 	input := []byte("{\n" + script + "\n} </dev/null\n") // the shell reads the whole group before it runs any of it

@@ -7,6 +7,8 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -50,8 +52,8 @@ func (c *crowd) launch(t *testing.T) {
 	c.run(t, "mica host set $(hostname) --cpu-ratio 16")
 	add()
 	add()
-	if out, err := c.try("mica launch third --image " + image + " --type t3.micro 2>&1"); err == nil || !strings.Contains(out, "memory") {
-		t.Fatalf("a third guest at the default ratio: %v: %s", err, out)
+	if _, err := harness.Launch(t.Context(), c.api(), image, "InstanceType", "t3.micro"); !apierr.Is(err, "InsufficientInstanceCapacity") {
+		t.Fatalf("a third guest at the default ratio: %v", err)
 	}
 	expect(t, "the scores at the default ratio", c.scores(t), "0 0 0")
 

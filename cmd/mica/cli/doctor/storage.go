@@ -29,7 +29,7 @@ func poolChecks(all []adminapi.HostView) []doctor.Check {
 		verdict("pools", "all pools are available", unavailable,
 			"mount the pool's disk for writing; if the disk has failed, run `mica storage remove HOST POOL --lost`"),
 		verdict("pool space", "no pool is nearly full", full,
-			"guests pause when their pool is full; free up space, or run `mica volume move VOLUME --pool POOL`"))
+			"guests pause when their pool is full; free up space, trim volumes, or run `mica volume move VOLUME --pool POOL`"))
 	if len(unavailable) > 0 {
 		checks[0].Status = doctor.Fail
 	}

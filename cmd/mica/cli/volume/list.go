@@ -22,6 +22,7 @@ type listedVolume struct {
 	ID          string       `json:"id"`
 	State       string       `json:"state"`
 	GiB         int64        `json:"size_gib"`
+	StoredBytes *int64       `json:"stored_bytes,omitempty"` // on its host
 	Type        string       `json:"type"`
 	Zone        string       `json:"zone"`
 	Encrypted   bool         `json:"encrypted"`
@@ -80,12 +81,22 @@ func list(cmd *cobra.Command, api *cli.API, args []string) error {
 
 	rows := listVolumes(cmd.Context(), api, all...)
 	slices.SortFunc(rows, func(a, b listedVolume) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID)) })
+
+	header := cli.Row{"name", "state", "size", "type", "attached to", "zone", "id"}
+	measured := addStoredSizes(cmd, rows)
+	if measured {
+		header = append(header, "on host")
+	}
 	return cli.Result(cmd, rows, nil, func() {
-		cli.Table(cmd, rows, cli.Row{"name", "state", "size", "type", "attached to", "zone", "id"}, func(v listedVolume) cli.Row {
+		cli.Table(cmd, rows, header, func(v listedVolume) cli.Row {
 			users := cli.Map(v.Attachments, func(a attachment) string {
 				return cli.Printable(cmp.Or(a.InstanceName, a.Instance)) + " as " + a.Device
 			})
-			return cli.Row{cli.Printable(v.Name), v.State, fmt.Sprint(v.GiB, " GiB"), v.Type, strings.Join(users, "\n"), v.Zone, v.ID}
+			row := cli.Row{cli.Printable(v.Name), v.State, fmt.Sprint(v.GiB, " GiB"), v.Type, strings.Join(users, "\n"), v.Zone, v.ID}
+			if measured {
+				row = append(row, storedSize(v.StoredBytes))
+			}
+			return row
 		})
 	})
 }
@@ -101,5 +112,8 @@ func show(cmd *cobra.Command, api *cli.API, args []string) error {
 	if err != nil {
 		return err
 	}
-	return cli.Fields(cmd, listVolumes(cmd.Context(), api, v)[0], nil)
+
+	rows := listVolumes(cmd.Context(), api, v)
+	addStoredSizes(cmd, rows)
+	return cli.Fields(cmd, rows[0], nil)
 }

@@ -17,11 +17,11 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// Command returns `mica volume`, with the operator's subcommand move.
+// Command returns `mica volume`, with the operator's subcommands trim and move.
 func Command(move *cobra.Command) *cobra.Command {
 	return cli.Group(&cobra.Command{Use: "volume", Short: "Create, attach, resize and delete volumes"},
 		listCommand(), showCommand(), createCommand(), attachCommand(), detachCommand(), resizeCommand(), deleteCommand(),
-		snapshotCommand(), move)
+		snapshotCommand(), trimCommand(), move)
 }
 
 // Names completes the names of the caller's volumes.

@@ -6,6 +6,7 @@ import { cloud, useCloud, type Instance } from "../data/cloud.ts";
 import { useLoaded } from "../data/hooks.ts";
 import { isoSnapshotOf } from "../data/images.ts";
 import { snapshotsOf, type Snapshot } from "../data/snapshots.ts";
+import { storedSizes } from "../data/volume-sizes.ts";
 import { isRootDevice, listVolumes, openModifications, type Volume } from "../data/volumes.ts";
 import { ejectCDForm, insertCDForm } from "../forms/cds.ts";
 import { addVolumeForm, attachToInstanceForm, canDetach, detachVolumeForm, resizeVolumeForm, restoreVolumeForm } from "../forms/volumes.tsx";
@@ -14,6 +15,7 @@ import { Part, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { natural, since } from "../words.ts";
 import { pageWords } from "../words/pages.ts";
 import { cdWords } from "../words/cds.ts";
+import { bytes } from "../words/sizes.ts";
 import { volumeWords as w } from "../words/storage.ts";
 
 interface Listing {
@@ -58,9 +60,9 @@ function SnapshotStatus({ of }: { of: readonly Snapshot[] }): VNode {
   );
 }
 
-interface VolumeProps { i: Instance; v: Volume; snapshots: readonly Snapshot[] | null; modification: string | undefined }
+interface VolumeProps { i: Instance; v: Volume; snapshots: readonly Snapshot[] | null; modification: string | undefined; stored: number | undefined }
 
-function VolumeItem({ i, v, snapshots, modification }: VolumeProps): VNode {
+function VolumeItem({ i, v, snapshots, modification, stored }: VolumeProps): VNode {
   const [busy, error, run] = useWork();
   const sources = (snapshots ?? []).filter((s) => s.state === "completed").map((s) => ({ value: s.id, label: w.sourceChoice(s.name || s.id, since(s.at)) }));
   const snapshot = (): void => run(async () => {
@@ -71,7 +73,8 @@ function VolumeItem({ i, v, snapshots, modification }: VolumeProps): VNode {
     <li>
       <div>
         <p class="reason">
-          <b>{v.device}</b>, {v.size} GiB{v.name !== "" && `, ${v.name}`}{v.state !== "in-use" && `, ${v.state}`} <span class="id">{v.id}</span>
+          <b>{v.device}</b>, {stored === undefined ? `${v.size} GiB` : w.sizeAndStored(v.size, bytes(stored))}
+          {v.name !== "" && `, ${v.name}`}{v.state !== "in-use" && `, ${v.state}`} <span class="id">{v.id}</span>
         </p>
         {modification !== undefined && <p class="why">{modification}</p>}
         {snapshots !== null && <SnapshotStatus of={snapshots} />}
@@ -102,11 +105,14 @@ export function Volumes({ i }: { i: Instance }): VNode {
   const [listing, unlisted] = useLoaded(() => load(i), [i.id, i.state, useCloud().rest], { keep: true });
   const [modifications] = useLoaded(() => openModifications(i.region), [i.id, useCloud().rest], { keep: true });
   const { volumes = [], snapshots = null, failure } = listing ?? {};
+  const ids = volumes.map((v) => v.id);
+  const [stored] = useLoaded(() => storedSizes(ids), [ids.join(), useCloud().rest], { keep: true });
   return (
     <Part title={w.title}>
       <ul class="disks">
         {volumes.map((v) => (isCD(v) ? <CDItem key={v.id} i={i} v={v} />
-          : <VolumeItem key={v.id} i={i} v={v} snapshots={snapshots && historyOf(v, snapshots)} modification={modifications?.get(v.id)} />))}
+          : <VolumeItem key={v.id} i={i} v={v} snapshots={snapshots && historyOf(v, snapshots)} modification={modifications?.get(v.id)}
+            stored={stored?.[v.id]} />))}
       </ul>
       {i.state !== "terminated" && (
         <div class="row wrap">

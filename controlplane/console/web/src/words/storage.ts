@@ -2,6 +2,7 @@
 import { count, plural } from "../words.ts";
 
 export const volumeWords = {
+  sizeAndStored: (gib: number, stored: string) => `${gib} GiB (${stored} on the host)`,
   title: "Volumes",
   noShot: "No snapshots yet",
   shot: (time: string) => `Last snapshot ${time} ago`,
