@@ -19,7 +19,7 @@ func (a *Agent) setUpOvercommit() {
 	}
 
 	a.overcommit = overcommit.New(overcommit.Config{
-		Hypervisor: h, Guests: a.promisedMemory, WasKilled: kernellog.WasKilled,
+		Hypervisor: h, Guests: a.promisedMemory, UnderPressure: a.reports.memoryPressure, WasKilled: kernellog.WasKilled,
 		File: filepath.Join(a.cfg.RunDir, "guest-processes.json"), Proc: "/proc", Log: a.cfg.Log,
 	})
 	a.executor.KilledForMemory = a.killedForMemory

@@ -92,7 +92,6 @@ func createRestartBoot(tx *store.Tx, id string, old *model.Boot, r model.Restart
 	next.Epoch = next.NextEpoch()
 	if killedForMemory(old) { // the restart can wait for a long time
 		next.Reason = model.ReasonFor(old.Reason.Code, old.Reason.Message)
-		next.Transition = next.Reason.Message
 	}
 	if err := store.Instances.Put(tx, &next); err != nil {
 		return err

@@ -17,6 +17,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/proto/agentpb"
 )
 
 func (a *API) registerInstances(r *wire.Registry[*action.Call]) {
@@ -248,6 +249,8 @@ func stateReason(i *instanceRow) *gen.StateReason {
 
 func reasonOf(i *instanceRow) model.Reason {
 	switch {
+	case i.state == model.StateRunning && i.Reason.Code == agentpb.CodeHostOutOfMemory:
+		return i.Reason // until the guest has restarted
 	case i.state == model.StateRunning:
 		return model.Reason{}
 	case i.state != model.StatePending && i.Effective() == model.WantRunning:

@@ -6,6 +6,7 @@ package overcommit
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"log/slog"
 	"maps"
 	"os"
@@ -21,8 +22,8 @@ const (
 	interval = time.Second
 	// serviceInterval is how often all processes are searched for new storage daemons.
 	serviceInterval = 30 * time.Second
-	// fruitlessPause follows a shortage in which no guest had cache to give. Guests report only every ten seconds.
-	fruitlessPause = 4 * time.Second
+	// roundPause gives balloons time to work before further guests are asked.
+	roundPause = 2 * time.Second
 	// readTimeout is how long a guest's QEMU may take to return its report.
 	readTimeout = 2 * time.Second
 )
@@ -48,6 +49,8 @@ type Config struct {
 	Hypervisor Hypervisor
 	// Guests returns the host's guests, and the memory that the host has for them.
 	Guests func() (guests []Guest, memoryMiB int64)
+	// UnderPressure reports whether the host has told the servers that it is short of memory.
+	UnderPressure func() bool
 	// WasKilled reports whether the kernel has killed a process for lack of memory.
 	WasKilled func(pid int) (bool, error)
 	// File stores the guests' process IDs. It must not outlast a reboot of the host.
@@ -59,11 +62,18 @@ type Config struct {
 
 // Keeper watches one host's memory.
 type Keeper struct {
-	cfg       Config
-	reclaimed map[string]time.Time // when each guest was last asked for its cache; only reclaim uses it
+	cfg      Config
+	balloons sync.WaitGroup
 
 	mu     sync.Mutex
 	ranked map[string]process // the guests whose score is set, by instance
+	turns  map[string]turn    // the guests that were recently asked for their cache, by instance
+}
+
+// turn is the last use of a guest's balloon.
+type turn struct {
+	moving bool
+	ended  time.Time
 }
 
 // process is the QEMU of one boot.
@@ -74,7 +84,7 @@ type process struct {
 
 // New returns a Keeper that knows the guests' processes from the previous agent.
 func New(cfg Config) *Keeper {
-	k := &Keeper{cfg: cfg, reclaimed: map[string]time.Time{}}
+	k := &Keeper{cfg: cfg, turns: map[string]turn{}}
 	if text, err := os.ReadFile(cfg.File); err == nil && json.Unmarshal(text, &k.ranked) != nil {
 		k.ranked = nil // the guests are ranked again
 	}
@@ -83,10 +93,9 @@ func New(cfg Config) *Keeper {
 
 // Run watches the host until ctx ends.
 func (k *Keeper) Run(ctx context.Context) {
-	// A balloon can take a minute, and a new guest cannot wait that long for its score.
-	var wg sync.WaitGroup
-	defer wg.Wait()
-	wg.Go(func() {
+	// Reading the reports of swapped guests is slow, and a new guest cannot wait that long for its score.
+	defer k.balloons.Wait()
+	k.balloons.Go(func() {
 		for backoff.Sleep(ctx, interval) {
 			k.reclaim(ctx)
 		}
@@ -101,8 +110,9 @@ func (k *Keeper) Run(ctx context.Context) {
 		k.rank(guests)
 
 		if time.Since(protected) >= serviceInterval {
-			if err := processes(k.cfg.Proc).protectServices(os.Getpid()); err != nil && protected.IsZero() {
-				k.cfg.Log.Warn("cannot protect Mica from the kernel's out-of-memory killer", "err", err)
+			proc, self := processes(k.cfg.Proc), os.Getpid()
+			if err := errors.Join(proc.protectServices(self), proc.keepProgramResident(self)); err != nil && protected.IsZero() {
+				k.cfg.Log.Warn("cannot protect Mica from a shortage of memory", "err", err)
 			}
 			protected = time.Now()
 		}
@@ -178,46 +188,54 @@ func (k *Keeper) WasKilled(instance string, epoch int64) bool {
 	return killed
 }
 
-// reclaim takes cache back from some guests if the host is short of memory, and waits until that is done.
+// reclaim begins to take cache back from some guests if the host is short of memory.
 func (k *Keeper) reclaim(ctx context.Context) {
 	guests := k.guestsIfOvercommitted()
 	if guests == nil {
 		return
 	}
 	host := k.cfg.Hypervisor.ReadMemory()
-	level := shortageOf(host)
+	level := shortageOf(host, k.cfg.UnderPressure())
 	if level == none {
 		return
 	}
 
-	steps := plan(host, k.candidates(ctx, guests, level), time.Now())
-	if len(steps) == 0 {
-		backoff.Sleep(ctx, fruitlessPause)
-		return
-	}
-
-	var wg sync.WaitGroup
-	for _, s := range steps {
+	candidates, moving := k.candidates(ctx, guests, level)
+	for _, s := range plan(host, level, candidates, moving, time.Now()) {
 		k.cfg.Log.Info("taking file cache back from a guest, because the host is short of memory",
 			"instance_id", s.Instance, "cache_mib", s.gainKiB>>10, "available_mib", host.AvailableKiB>>10)
-		wg.Go(func() {
+
+		// A slow guest must not delay the others.
+		k.setTurn(s.Instance, turn{moving: true})
+		k.balloons.Go(func() {
 			if err := k.cfg.Hypervisor.Reclaim(ctx, s.Instance, s.Epoch, s.balloonKiB); err != nil {
 				k.cfg.Log.Info("cannot take a guest's file cache back", "instance_id", s.Instance, "err", err)
 			}
+			k.setTurn(s.Instance, turn{ended: time.Now()})
 		})
 	}
-	wg.Wait()
-
-	maps.DeleteFunc(k.reclaimed, func(_ string, at time.Time) bool { return time.Since(at) > rest })
-	for _, s := range steps {
-		k.reclaimed[s.Instance] = time.Now()
-	}
+	backoff.Sleep(ctx, roundPause)
 }
 
-// candidates reads the reports of the guests that could give their cache now.
-func (k *Keeper) candidates(ctx context.Context, guests []Guest, level shortage) (found []candidate) {
+func (k *Keeper) setTurn(instance string, t turn) {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	maps.DeleteFunc(k.turns, func(_ string, old turn) bool { return !old.moving && time.Since(old.ended) > rest })
+	k.turns[instance] = t
+}
+
+// candidates reads the reports of the guests that could give their cache now, and counts the balloons in use.
+func (k *Keeper) candidates(ctx context.Context, guests []Guest, level shortage) (found []candidate, moving int) {
+	k.mu.Lock()
+	turns := maps.Clone(k.turns)
+	k.mu.Unlock()
+
 	for _, g := range guests {
-		if !g.Reclaimable || level.rests(k.reclaimed[g.Instance], time.Now()) {
+		last := turns[g.Instance]
+		if last.moving {
+			moving++
+		}
+		if !g.Reclaimable || last.moving || level.rests(last.ended, time.Now()) {
 			continue
 		}
 
@@ -225,8 +243,8 @@ func (k *Keeper) candidates(ctx context.Context, guests []Guest, level shortage)
 		memory, err := k.cfg.Hypervisor.GuestMemory(ctx, g.Instance)
 		cancel()
 		if err == nil { // a busy guest is asked again in the next round
-			found = append(found, candidate{g, memory, k.reclaimed[g.Instance]})
+			found = append(found, candidate{g, memory, last.ended})
 		}
 	}
-	return found
+	return found, moving
 }

@@ -40,8 +40,9 @@ func newFullHost(t *testing.T, memoryMiB int64) *fullHost {
 	}
 	h.cfg = Config{
 		Hypervisor: h, Proc: string(h.proc), File: filepath.Join(t.TempDir(), "processes"), Log: slog.New(slog.DiscardHandler),
-		Guests:    func() ([]Guest, int64) { return guests, memoryMiB },
-		WasKilled: func(pid int) (bool, error) { return pid == spotPID, nil },
+		Guests:        func() ([]Guest, int64) { return guests, memoryMiB },
+		UnderPressure: func() bool { return false },
+		WasKilled:     func(pid int) (bool, error) { return pid == spotPID, nil },
 	}
 	return h
 }

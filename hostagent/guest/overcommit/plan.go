@@ -28,15 +28,16 @@ type shortage int
 
 const (
 	none   shortage = iota
-	mild            // less than a tenth is available
+	mild            // less than a tenth is available, or the host reports pressure
 	urgent          // less than a twentieth is available, so the host swaps or is about to
 )
 
-func shortageOf(host hypervisor.Memory) shortage {
+// shortageOf rates the host's memory. Restarts wait while the host reports pressure, so caches must not prolong it.
+func shortageOf(host hypervisor.Memory, pressure bool) shortage {
 	switch {
 	case host.AvailableKiB < host.TotalKiB/20:
 		return urgent
-	case host.AvailableKiB < host.TotalKiB/10:
+	case host.AvailableKiB < host.TotalKiB/10, pressure:
 		return mild
 	}
 	return none
@@ -65,9 +66,8 @@ type step struct {
 }
 
 // plan chooses the guests that give their cache back, until a fifth of the host's memory is available. It begins with
-// the guest that can give the most.
-func plan(host hypervisor.Memory, candidates []candidate, now time.Time) []step {
-	level := shortageOf(host)
+// the guest that can give the most. moving is the number of balloons that are in use already.
+func plan(host hypervisor.Memory, level shortage, candidates []candidate, moving int, now time.Time) []step {
 	if level == none {
 		return nil
 	}
@@ -89,7 +89,7 @@ func plan(host hypervisor.Memory, candidates []candidate, now time.Time) []step 
 	slices.SortStableFunc(steps, func(a, b step) int { return cmp.Compare(b.gainKiB, a.gainKiB) })
 	lacking := host.TotalKiB/5 - host.AvailableKiB
 	for n, s := range steps {
-		if lacking <= 0 || n == maxAtOnce {
+		if lacking <= 0 || moving+n >= maxAtOnce {
 			return steps[:n]
 		}
 		lacking -= s.gainKiB

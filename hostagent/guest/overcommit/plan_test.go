@@ -33,6 +33,7 @@ func TestPlan(t *testing.T) {
 		want         string // the guests and their balloons in MiB
 	}{
 		{"a tenth is available", 400, []candidate{guest("a", 800)}, ""},
+		{"the host still reports pressure", 700, []candidate{guest("a", 800)}, "a 400"},
 		{"the largest cache goes first", 390, []candidate{guest("a", 600), guest("b", 700), guest("c", 500)}, "b 400, a 400"},
 		{"half of the available memory would be only free pages", 390, []candidate{guest("a", 400)}, ""},
 		{"an urgent shortage leaves an eighth", 190, []candidate{guest("a", 400)}, "a 672"},
@@ -45,7 +46,8 @@ func TestPlan(t *testing.T) {
 		{"a false report counts only up to the guest's size", 0, []candidate{guest("a", 800, boasts)}, "a 896"},
 	} {
 		var got []string
-		for _, s := range plan(hypervisor.Memory{TotalKiB: 4000 << 10, AvailableKiB: x.availableMiB << 10}, x.guests, now) {
+		host := hypervisor.Memory{TotalKiB: 4000 << 10, AvailableKiB: x.availableMiB << 10}
+		for _, s := range plan(host, shortageOf(host, strings.Contains(x.reason, "pressure")), x.guests, 0, now) {
 			got = append(got, fmt.Sprint(s.Instance, " ", s.balloonKiB>>10))
 		}
 		if strings.Join(got, ", ") != x.want {

@@ -68,6 +68,9 @@ func (c *crowd) launch(t *testing.T) {
 	add()
 	c.guests[2], c.guests[3] = c.guests[3], c.guests[2]
 	wait(t, "the scores", func() bool { return c.scores(t) == "-900 100 100 100 1000" })
+	if locked := c.run(t, "grep VmLck /proc/%s/status", c.unitProperty(t, "MainPID")); strings.HasSuffix(locked, " 0 kB") {
+		t.Errorf("Mica's program is not locked in memory: %s", locked)
+	}
 }
 
 // scores returns the oom_score_adj of Mica and of each guest.
@@ -113,13 +116,12 @@ func (c *crowd) readFiles(t *testing.T) {
 	if !strings.Contains(shown, "4096 MiB promised") {
 		t.Errorf("the host does not show its guests' memory:\n%s", shown)
 	}
-	t.Log(shown)
 }
 
 // useAllMemory fills the other guests with data that they cannot drop, until the kernel kills a guest.
 func (c *crowd) useAllMemory(t *testing.T) {
 	const spot, pieces = 3, 16
-	const fill = "mkdir -p /fill; mountpoint -q /fill || mount -t tmpfs -o size=100%% fill /fill; dd if=/dev/zero of=/fill/%d bs=1M count=50"
+	const fill = "[ -d /fill ] || { mkdir /fill; mount -t tmpfs -o size=100%% fill /fill; }; dd if=/dev/zero of=/fill/%d bs=1M count=50"
 	agent := c.unitProperty(t, "MainPID")
 
 	for n := 0; len(c.dead(t)) == 0; n++ {
