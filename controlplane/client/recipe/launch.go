@@ -26,6 +26,8 @@ type LaunchOptions struct {
 	Role string `json:"role"`
 	// UniqueName fails the launch if an older instance has this name. It may be empty.
 	UniqueName string `json:"unique_name"`
+	// Fast enables fast launch for the request's image, type and root volume. It stays enabled if the launch fails.
+	Fast bool `json:"fast"`
 	// Wait fails the launch unless the instances reach the state running.
 	Wait bool `json:"wait"`
 	// Names gives each instance its own Name tag, which RunInstances cannot do.
@@ -77,6 +79,9 @@ func (o LaunchOptions) launch(r *run) []*gen.Instance {
 	if o.Role != "" {
 		r.part("cannot give the instance its role", func() { ensureProfile(r, o.Role) })
 		request.IamInstanceProfile = &gen.IamInstanceProfileSpecification{Name: &o.Role}
+	}
+	if o.Fast {
+		r.part("cannot enable fast launch", func() { enableFastLaunch(r, &request) })
 	}
 	if o.Key != nil {
 		r.part("cannot import your SSH key", func() { o.Key.ensure(r, request.KeyName) })

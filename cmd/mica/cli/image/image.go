@@ -13,6 +13,8 @@ import (
 	"github.com/micacloud/mica/cmd/mica/cli"
 	"github.com/micacloud/mica/cmd/mica/cli/ami"
 	"github.com/micacloud/mica/controlplane/adminapi"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/client"
 	"github.com/micacloud/mica/controlplane/client/operator"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -91,7 +93,29 @@ func registerImage(cmd *cobra.Command, source string, in adminapi.Image) error {
 		}
 	}
 	notePublic(cmd, out.ID)
-	return aliasImported(cmd, out.ID)
+	if err := aliasImported(cmd, out.ID); err != nil {
+		return err
+	}
+
+	if err := enableFastLaunch(cmd, out.ID); err != nil {
+		return fmt.Errorf("%s was imported, but enabling fast launch failed: %w", out.ID, err)
+	}
+	return nil
+}
+
+const fastLaunchFlag = "fast-launch"
+
+// enableFastLaunch does what that flag asks for, if the command has it.
+func enableFastLaunch(cmd *cobra.Command, id string) error {
+	if wanted, _ := cmd.Flags().GetBool(fastLaunchFlag); !wanted {
+		return nil
+	}
+
+	api, err := cli.NewAPI(cmd)
+	if err != nil {
+		return err
+	}
+	return client.Call(cmd.Context(), api.Client, &gen.EnableFastLaunchRequest{ImageId: &id})
 }
 
 // notePublic prints a note if every account can launch an image, which is the default for imports. An existing image

@@ -139,6 +139,9 @@ func imageBuildCommand() *cobra.Command {
 			if suite != "" && args[0] != "debian" {
 				return fmt.Errorf("--suite applies only to debian, not to %s", args[0])
 			}
+			if cli.Bool(cmd, fastLaunchFlag) && args[0] != "debian" {
+				return fmt.Errorf("--fast-launch applies only to debian, not to %s", args[0])
+			}
 			image := deploy.Image{Name: args[0], Suite: suite, Arch: cpuarch.Arch(in.Arch)}
 			cli.SetActivity("Building the image %s", args[0])
 			if only != "" {
@@ -172,6 +175,8 @@ func imageBuildCommand() *cobra.Command {
 	c.Flags().StringVar(&only, "output", "", "write the image to this `file` instead of importing it")
 	c.Flags().StringVar(&suite, "suite", "",
 		"Debian `release`: bookworm, trixie or sid (default: the release of this machine)")
+	c.Flags().Bool(fastLaunchFlag, false, "let your launches of the image as t3.micro (t4g.micro on arm64) resume from a saved guest, in seconds")
+	c.MarkFlagsMutuallyExclusive("output", fastLaunchFlag)
 	return c
 }
 

@@ -55,6 +55,8 @@ func launchCommand(here Machine) *cobra.Command {
 	c.Flags().StringVar(&f.sshKey, "ssh-key", "", "SSH key `file` (default: ~/.ssh/id_ed25519 or ~/.ssh/id_rsa)")
 	c.Flags().StringVar(&f.role, "role", "", "`name` of an IAM role or instance profile; "+recipe.ManagedRole+
 		" allows Run Command, and is created if it is missing")
+	c.Flags().BoolVar(&f.fast, "fast-launch", false,
+		"let later launches of this image and size resume from a saved guest, in seconds; for images from mica image build debian")
 	c.Flags().BoolVar(&f.watchdog, "watchdog", false, "add a watchdog device, which resets the guest when its watchdog service stops responding")
 	c.Flags().StringVar(&f.requirements, "requirements", "",
 		"`list` that overrides the image's requirements, such as memory=512M,usb-drivers=included")
@@ -223,7 +225,7 @@ func (l *launch) options() recipe.LaunchOptions {
 		request.BlockDeviceMappings = []*gen.BlockDeviceMapping{{DeviceName: l.image.RootDeviceName, Ebs: root}}
 	}
 
-	o := recipe.LaunchOptions{Request: request, Role: l.role, UniqueName: l.name, Wait: true}
+	o := recipe.LaunchOptions{Request: request, Role: l.role, UniqueName: l.name, Wait: true, Fast: l.fast}
 	if l.count > 0 {
 		o.UniqueName, o.Names = "", l.names
 	}

@@ -32,7 +32,7 @@ type launchFlags struct {
 	instanceType, arch       string
 	userData, sshKey, subnet string
 	lan, role, requirements  string
-	watchdog                 bool
+	watchdog, fast           bool
 	lanOnly                  bool
 	autoStop                 autoStopFlags
 }
@@ -47,7 +47,7 @@ type launchSpec struct {
 	memoryChosen    bool
 	role            string
 	requirements    string // overrides the image's
-	watchdog        bool
+	watchdog, fast  bool
 	diskGiB         int      // 0 is the image's default
 	devices         []string // granted host devices
 	ports           []recipe.Ports
@@ -61,7 +61,7 @@ type launchSpec struct {
 
 func (f *launchFlags) parse(cmd *cobra.Command, name string) (s launchSpec, err error) {
 	s = launchSpec{name: strings.TrimSpace(name), arch: f.arch, instanceType: f.instanceType, cpus: f.cpus,
-		memoryMiB: f.cpus << 10, memoryChosen: f.memory != "", subnet: f.subnet, role: f.role, requirements: f.requirements, watchdog: f.watchdog}
+		memoryMiB: f.cpus << 10, memoryChosen: f.memory != "", subnet: f.subnet, role: f.role, fast: f.fast, requirements: f.requirements, watchdog: f.watchdog}
 	s.cpusChosen = cmd.Flags().Changed("cpus")
 	switch badName := cli.CheckName(s.name, ids.Instance); {
 	case s.name != "" && badName != nil:

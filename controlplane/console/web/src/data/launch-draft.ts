@@ -40,12 +40,14 @@ export interface Draft extends TypedSize {
   readonly profile: string;
   readonly data: string;
   readonly autoStop: AutoStop;
+  /** Whether to enable fast launch for this image and size. */
+  readonly fast: boolean;
 }
 
 export const emptyDraft: Draft = {
   name: "", count: "1", image: "", key: "", publicKey: "", password: "", ...defaultSize, disk: "",
   subnet: "", ipv6: null, lan: "", lanOnly: false, groups: [], devices: [], ownGroup: true, ssh: true, ports: "", profile: "", data: "",
-  autoStop: noAutoStop,
+  autoStop: noAutoStop, fast: false,
 };
 
 /** An offer, the values to start with, and remarks about those values. */

@@ -61,12 +61,15 @@ export function resolve(d: Draft, offer: Offer, suffix: string): Resolved {
     groups: d.groups.filter((id) => offer.groups.some((g) => g.id === id && g.vpc === vpc)),
     newGroup: d.ownGroup ? { name: `launch-${slug}-${suffix}`, vpc, ports: ports instanceof Error ? [] : ports, ipv6Only } : null,
     root: rootOf(d, offer),
+    fast: d.fast && offersFastLaunch(d, offer),
     ipv6Count: d.ipv6 === null || lan !== null || subnetOf(d, offer)?.dualStack !== true ? null : Number(d.ipv6),
     lan, ...(lan?.only === true ? { groups: [], newGroup: null } : {}),
   };
   if (lan?.subnet === "") return { order, size: size instanceof Error ? null : size, invalid: new Error(lanWords.launch.needsSubnet(lan.name)) };
   return { order, size: size instanceof Error ? null : size, invalid: size instanceof Error ? size : ports instanceof Error ? ports : null };
 }
+
+export const offersFastLaunch = (d: Draft, offer: Offer): boolean => offer.images.some((i) => i.id === d.image && !i.windows);
 
 function rootOf(d: Draft, offer: Offer): Order["root"] {
   const image = offer.images.find((i) => i.id === d.image);
@@ -124,7 +127,7 @@ export class Launcher {
   private async optionsOf(o: Order): Promise<Partial<Recipes["launch"]>> {
     if (o.numbering !== null) await cloud.whole().catch(() => {}); // a user who may not list instances can still launch
     const names = o.numbering === null ? [] : namesOf(numberingOf(o.name), o.count);
-    const options = { form: String(form("RunInstances", ec2Version, { ...paramsOf(o), ClientToken: this.token })), names };
+    const options = { form: String(form("RunInstances", ec2Version, { ...paramsOf(o), ClientToken: this.token })), names, fast: o.fast === true };
     if (o.newGroup === null) return options;
 
     const { name, vpc, ports, ipv6Only } = o.newGroup, settings = JSON.stringify(o.newGroup);

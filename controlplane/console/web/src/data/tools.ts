@@ -21,6 +21,8 @@ export interface Order {
   readonly newGroup: { readonly name: string; readonly vpc: string; readonly ports: readonly Ports[]; readonly ipv6Only: boolean } | null;
   readonly profile: string;
   readonly data: string;
+  /** Whether the launch also enables fast launch. The code for other tools leaves that out. */
+  readonly fast?: boolean;
   readonly name: string;
   /** The instances' tags other than Name. */
   readonly tags: Readonly<Record<string, string>>;

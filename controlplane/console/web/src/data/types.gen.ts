@@ -2673,6 +2673,7 @@ export interface Recipes {
     } | null;
     readonly "role": string;
     readonly "unique_name": string;
+    readonly "fast": boolean;
     readonly "wait": boolean;
     readonly "names": ReadonlyArray<string> | null;
   };

@@ -2,7 +2,7 @@
 import type { ComponentChildren, VNode } from "preact";
 import { newKey, pastedKey, type Draft } from "../data/launch-draft.ts";
 import type { Offer } from "../data/launch-offer.ts";
-import { subnetOf } from "../data/launch.ts";
+import { offersFastLaunch, subnetOf } from "../data/launch.ts";
 import { Field, Part, Tick } from "../parts/parts.tsx";
 import { settingWords } from "../words/instance-settings.ts";
 import { ipv6Words } from "../words/ipv6.ts";
@@ -107,6 +107,8 @@ export function FirstBoot(p: Props): VNode {
       </div>
       <Field label={w.data}>{(id) => <textarea {...bind(p, "data", id)} class="input editor" rows={8} spellcheck={false} />}</Field>
       <Findings data={p.draft.data} />
+      {offersFastLaunch(p.draft, p.offer) && <Tick label={w.fast} on={p.draft.fast} set={(fast) => p.set({ fast })} />}
+      {offersFastLaunch(p.draft, p.offer) && p.draft.fast && <p class="why">{w.fastHelp}</p>}
     </Part>
   );
 }

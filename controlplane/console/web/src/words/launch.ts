@@ -31,6 +31,9 @@ export const launchWords = {
   ownGroupHelp: "The new group blocks all other inbound traffic, including traffic from your other instances.",
   defaultGroupHelp: "If you select no group, the instances share the VPC's default group and its rules.",
   first: "First boot",
+  fast: "Enable fast launch for this image and size",
+  fastHelp: "Each host boots the image once, and later launches resume from that guest in seconds. They share the keys of services that start at boot. " +
+    "The image must come from mica image build debian. Other images boot as usual.",
   data: "User data (script or cloud-config)",
   plan: "Summary",
   takes: "Resources",
