@@ -74,6 +74,7 @@ case $arch in
 esac
 packages=linux-image-cloud-$arch,$grub,systemd-sysv,udev,dbus,libpam-systemd,cloud-init,openssh-server,sudo
 packages+=,ifupdown,isc-dhcp-client,iproute2,netbase,ca-certificates,curl,cloud-guest-utils,e2fsprogs,locales,qemu-guest-agent
+packages+=,zstd # the initramfs then uses it, and unpacks in a third of the time
 files=$here/debian-guest
 if [ -n "${MICA_IMAGE_PACKAGES:-}" ]; then packages=$grub,$MICA_IMAGE_PACKAGES files=; fi
 
@@ -119,7 +120,8 @@ cat > "$tree/etc/default/grub.d/50-mica.cfg" <<'CFG'
 GRUB_TIMEOUT_STYLE=hidden
 GRUB_TIMEOUT=1
 # An emulated guest on a busy host gets too few ticks in the kernel's first moments: it takes the timer for broken, and panics.
-GRUB_CMDLINE_LINUX="console=tty0 console=ttyS0,115200n8 net.ifnames=0 no_timer_check"
+# The kernel's tests of its own ciphers would delay every boot.
+GRUB_CMDLINE_LINUX="console=tty0 console=ttyS0,115200n8 net.ifnames=0 no_timer_check cryptomgr.notests"
 GRUB_DISABLE_OS_PROBER=true
 # Guests have no graphics, and GRUB hangs where it looks for them.
 GRUB_TERMINAL="console serial"
@@ -128,6 +130,7 @@ GRUB_GFXPAYLOAD_LINUX=text
 CFG
 kernel=$(find "$tree/boot" -name 'vmlinuz-*' -printf '%f\n' | sort -V | tail -1)
 kernel=${kernel#vmlinuz-}
+chroot "$tree" grub-editenv /boot/grub/grubenv create
 cat > "$grub/grub.cfg" <<CFG
 # For the first kernel. update-grub writes a whole menu in place of this.
 serial --speed=115200
@@ -135,9 +138,15 @@ terminal_input console serial
 terminal_output console serial
 set timeout_style=hidden
 set timeout=1
+# The first boot has nothing to repair, so it does not wait for Escape.
+load_env booted
+if [ -z "\$booted" ]; then
+    set booted=yes
+    if save_env booted; then set timeout=0; fi
+fi
 menuentry 'Debian GNU/Linux, $kernel' {
     search --no-floppy --fs-uuid --set=root $root_uuid
-    linux /boot/vmlinuz-$kernel root=UUID=$root_uuid ro console=tty0 console=ttyS0,115200n8 net.ifnames=0 no_timer_check
+    linux /boot/vmlinuz-$kernel root=UUID=$root_uuid ro console=tty0 console=ttyS0,115200n8 net.ifnames=0 no_timer_check cryptomgr.notests
     initrd /boot/initrd.img-$kernel
 }
 CFG
@@ -176,6 +185,7 @@ if [ -n "$files" ]; then
     install -D -m 644 "$files/hotplugged-interface@.service" tree/etc/systemd/system/hotplugged-interface@.service
     install -D -m 644 "$files/70-hotplugged-interface.rules" tree/etc/udev/rules.d/70-hotplugged-interface.rules
     install -D -m 644 "$files/70-ebs-links.rules" tree/etc/udev/rules.d/70-ebs-links.rules
+    install -D -m 644 "$files/50-mica.cfg" tree/etc/cloud/cloud.cfg.d/50-mica.cfg
     sh "$files/device-names.sh" tree
     install -D -m 755 "$files/cfn-signal" tree/usr/local/bin/cfn-signal
     install -d -m 755 tree/opt/aws/bin
