@@ -54,16 +54,18 @@ func backupSpeed(ours, baseline string, steps ...string) func(context.Context, b
 		if backupResults[baseline] == nil {
 			return 0, 0, fmt.Errorf("%w: restic is not installed", errLeftOut)
 		}
-		speed := func(side string) float64 {
+		rounds := func(side string) []time.Duration {
 			took := make([]time.Duration, len(backupResults[side]))
 			for i, r := range backupResults[side] {
 				for _, step := range steps {
 					took[i] += r[step]
 				}
 			}
-			return float64(backupMiB) / median(took)
+			return took
 		}
-		return speed(ours), speed(baseline), nil
+		a, b := rounds(ours), rounds(baseline)
+		noteRounds(a, b)
+		return float64(backupMiB) / median(a), float64(backupMiB) / median(b), nil
 	}
 }
 

@@ -111,6 +111,9 @@ func (c *cloud) balance(ctx context.Context) error {
 			each[way[0]], slow[way[0]] = append(each[way[0]], time.Second/time.Duration(max(rate, 1))), append(slow[way[0]], p99)
 		}
 	}
+	noteRounds(each["alb"], each["hand"])
+	noteRounds(slow["alb"], slow["hand"])
+	noteRounds(each["nlb"], each["direct"])
 	balanced = map[string]served{}
 	for way := range each {
 		balanced[way] = served{1 / median(each[way]), median(slow[way])}

@@ -16,6 +16,9 @@ import (
 
 // guestImage returns the path of a test guest's image, building it if need be.
 func guestImage(ctx context.Context, name string) (string, error) {
+	if filepath.IsAbs(name) {
+		return name, nil
+	}
 	mod, err := exec.CommandContext(ctx, "go", "env", "GOMOD").Output()
 	if err != nil {
 		return "", err
@@ -37,7 +40,7 @@ func (c *cloud) importGuest(ctx context.Context, name string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return c.mica(ctx, "image", "import", path, "--name", name+"-guest", "--root-size", "1")
+	return c.mica(ctx, "image", "import", path, "--name", filepath.Base(name)+"-guest", "--root-size", "1")
 }
 
 // banner waits for an SSH server's banner. It retries connections quickly, because TCP retransmits a SYN only after a

@@ -24,14 +24,15 @@ import (
 
 // result is one comparison, as printed.
 type result struct {
-	Name     string  `json:"name"`
-	Ours     float64 `json:"ours"`
-	Unit     string  `json:"unit,omitempty"` // only without a baseline
-	Baseline float64 `json:"baseline,omitempty"`
-	Ratio    float64 `json:"ratio,omitempty"`
-	Bar      float64 `json:"bar,omitempty"`
-	Better   string  `json:"better"`       // lower or higher
-	OK       *bool   `json:"ok,omitempty"` // nil without a target
+	Name     string    `json:"name"`
+	Ours     float64   `json:"ours"`
+	Unit     string    `json:"unit,omitempty"` // only without a baseline
+	Baseline float64   `json:"baseline,omitempty"`
+	Ratio    float64   `json:"ratio,omitempty"`
+	Range    []float64 `json:"range,omitempty"` // the lowest and the highest ratio of a round
+	Bar      float64   `json:"bar,omitempty"`
+	Better   string    `json:"better"`       // lower or higher
+	OK       *bool     `json:"ok,omitempty"` // nil without a target
 	// Accel is how guests run on this machine, "kvm" or "tcg". Only the benches that -quick leaves out have it.
 	Accel accel.Mode `json:"accel,omitempty"`
 }
@@ -162,6 +163,7 @@ func (b bench) judge(ours, baseline float64) result {
 	r, judged := result{Name: b.name, Ours: ours, Unit: b.unit(), Bar: b.bar, Better: b.better}, ours
 	if r.Unit == "" {
 		r.Baseline, r.Ratio, judged = baseline, ours/baseline, ours/baseline
+		r.Range = rangeOf(r.Ratio)
 	}
 	if b.bar != 0 {
 		r.OK = new(pick(b.better == "higher", judged >= b.bar, judged <= b.bar))
@@ -207,6 +209,7 @@ func turns(rounds int, a, b func() (time.Duration, error)) (float64, float64, er
 	}
 	// A wide spread means that the machine was busy and the ratio is unreliable.
 	fmt.Fprintf(os.Stderr, "  ours     %s\n  baseline %s\n", spread(as), spread(bs))
+	noteRounds(as, bs)
 	return median(as), median(bs), nil
 }
 

@@ -12,6 +12,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -52,22 +53,31 @@ func (l lone) Names(string, uint64) (gone, come []*agentpb.Name, now uint64, all
 
 // plainGuest is a guest with two vCPUs that QEMU runs without libvirt.
 type plainGuest struct {
-	image              string // the name of a test guest
+	image              string // the name of a test guest, or the path of an image
 	memoryMiB, diskGiB int
 	diskOptions        string // each begins with a comma
 	userData           string
+	kernel             []string // QEMU's arguments to boot without a boot loader, or nil
+	// counted makes QEMU count instructions, which needs emulation with one vCPU. It is called before QEMU ends.
+	counted func(qmp net.Conn) error
 }
 
 // args returns an ordinary command line with virtio devices. It takes nothing from Mica's domains.
 func (g plainGuest) args(mode accel.Mode, disk, tap, dir string) []string {
-	return []string{"-S", "-nodefaults", "-display", "none", "-machine", "q35", "-accel", string(mode), "-cpu", "max",
-		"-smp", "2", "-m", fmt.Sprint(g.memoryMiB), "-uuid", rawUUID, "-smbios", "type=1,serial=" + rawUUID,
-		"-drive", "if=virtio,format=qcow2,file=" + disk + g.diskOptions,
-		"-netdev", "tap,id=net,script=no,downscript=no,ifname=" + tap, "-device", "virtio-net-pci,netdev=net,romfile=,mac=" + rawMAC,
-		"-device", "virtio-rng-pci", "-serial", "file:" + filepath.Join(dir, "raw-console.log"),
-		"-qmp", "unix:" + filepath.Join(dir, "qmp.sock") + ",server=on,wait=off",
+	cpus := []string{"-accel", string(mode), "-smp", "2"}
+	if g.counted != nil {
+		cpus = []string{"-accel", "tcg", "-smp", "1", "-icount", "shift=0"}
 	}
+	return append(slices.Concat(cpus, g.kernel), "-S", "-nodefaults", "-display", "none", "-machine", "q35", "-cpu", "max",
+		"-m", fmt.Sprint(g.memoryMiB), "-uuid", rawUUID, "-smbios", "type=1,serial="+rawUUID,
+		"-drive", "if=virtio,format=qcow2,file="+disk+g.diskOptions,
+		"-netdev", "tap,id=net,script=no,downscript=no,ifname="+tap, "-device", "virtio-net-pci,netdev=net,romfile=,mac="+rawMAC,
+		"-device", "virtio-rng-pci", "-serial", "file:"+plainConsoleLog(dir),
+		"-qmp", "unix:"+filepath.Join(dir, "qmp.sock")+",server=on,wait=off",
+	)
 }
+
+func plainConsoleLog(dir string) string { return filepath.Join(dir, "raw-console.log") }
 
 // createDisk writes an uncompressed copy of the image, and an overlay on it.
 func (g plainGuest) createDisk(ctx context.Context, disk string) error {
@@ -131,7 +141,12 @@ func (c *cloud) rawQEMU(ctx context.Context, g plainGuest, use func(ctx context.
 	if err := use(ctx, rawPublic); err != nil {
 		return 0, err
 	}
-	return time.Since(began), nil
+	took = time.Since(began)
+
+	if g.counted != nil {
+		err = g.counted(qmp)
+	}
+	return took, err
 }
 
 func layNetwork(ctx context.Context, k *kernel.Kernel, mac string) error {

@@ -105,11 +105,18 @@ func importTime(ctx context.Context, _ bool) (ours, baseline float64, err error)
 	return ours, baseline, err
 }
 
-// fastLaunch measures the time from RunInstances of Debian to the SSH banner, for a type that has a template and for a
-// type of the same size that boots normally.
+// fastLaunch measures the time from RunInstances of Debian to the SSH banner, with a template, and with the untuned image
+// that boots normally.
 func fastLaunch(ctx context.Context, _ bool) (ours, baseline float64, err error) {
 	err = withCloud(ctx, func(c *cloud) error {
 		ami, err := c.importGuest(ctx, "debian")
+		if err != nil {
+			return err
+		}
+		untuned, err := untunedDebian(ctx)
+		if err == nil {
+			untuned, err = c.importGuest(ctx, untuned)
+		}
 		if err != nil {
 			return err
 		}
@@ -117,10 +124,10 @@ func fastLaunch(ctx context.Context, _ bool) (ours, baseline float64, err error)
 		if err := errors.Join(err, c.call(ctx, nil, "EnableFastLaunch", "ImageId", ami)); err != nil {
 			return err
 		}
-		side := func(instanceType string) func() (time.Duration, error) {
+		side := func(ami string) func() (time.Duration, error) {
 			return func() (time.Duration, error) {
 				began := time.Now()
-				i, err := c.run(ctx, "ImageId", ami, "InstanceType", instanceType, "SecurityGroupId.1", group)
+				i, err := c.run(ctx, "ImageId", ami, "InstanceType", "t3.micro", "SecurityGroupId.1", group)
 				if err == nil {
 					i, err = c.await(ctx, i.ID, "running")
 				}
@@ -131,7 +138,7 @@ func fastLaunch(ctx context.Context, _ bool) (ours, baseline float64, err error)
 			}
 		}
 		return c.until(ctx, "DescribeFastLaunchImages", "ImageId.1", ami, "<state>enabled<", func() (err error) {
-			ours, baseline, err = turns(4, side("t3.micro"), side("t3a.micro"))
+			ours, baseline, err = turns(4, side(ami), side(untuned))
 			return err
 		})
 	})

@@ -69,6 +69,9 @@ func (f figure) cells(results []result) []string {
 	if r.Unit == "" {
 		baseline, ratio = f.baseline+": "+threeDigits(r.Baseline)+unit, threeDigits(r.Ratio)
 	}
+	if len(r.Range) == 2 {
+		ratio += " (" + threeDigits(r.Range[0]) + " to " + threeDigits(r.Range[1]) + ")"
+	}
 	if r.OK != nil {
 		target = fmt.Sprint(pick(r.Better == "lower", "≤", "≥"), r.Bar, pick(r.Unit == "", "×", unit), pick(*r.OK, "", ", **missed**"))
 	}

@@ -40,13 +40,16 @@ func TestEachFigureIsOneBenchmark(t *testing.T) {
 }
 
 func TestRowsShowMissesAndGaps(t *testing.T) {
+	noteRounds([]float64{4, 2, 1}, []float64{4, 6, 5})
 	results := []result{
+		bench{name: "reads / plain", better: "higher"}.judge(1.0/2, 1.0/5),
 		bench{name: "rate / direct", bar: 0.85, better: "higher"}.judge(41_640, 1_278_300),
 		bench{name: "pause (s)", bar: 0.5, better: "lower"}.judge(0.29, 0),
 		bench{name: "copy / cp", better: "higher"}.judge(999.6, 99.96),
 	}
 	for want, f := range map[string]figure{
 		"|41,600/s|Direct: 1,280,000/s|0.0326|≥0.85×, **missed**": {prefix: "rate", baseline: "Direct", unit: "/s"},
+		"|0.500/s|Plain: 0.200/s|2.50 (1.00 to 5.00)|":            {prefix: "reads", baseline: "Plain", unit: "/s"},
 		"|0.290 s|||≤0.5 s":                {prefix: "pause", unit: "s"},
 		"|1,000 MiB/s|cp: 100 MiB/s|10.0|": {prefix: "copy", baseline: "cp", unit: "MiB/s"},
 		"|Not measured|etcd||":             {prefix: "failover", baseline: "etcd"},
