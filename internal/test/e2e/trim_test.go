@@ -84,6 +84,7 @@ func trimsVolumes(t *testing.T, m *Mica, repository string) {
 	const mapping = "BlockDeviceMapping."
 	id := member(m.must("RunInstances", "ImageId", m.ImportDebian(), "InstanceType", "t3.micro", "MinCount", "1", "MaxCount", "1",
 		"UserData", base64.StdEncoding.EncodeToString([]byte(wasteSpace)),
+		"MaintenanceOptions.AutoRecovery", "disabled", // on shared storage, the guest would wait for a guardian
 		mapping+"1.DeviceName", plain, mapping+"1.Ebs.VolumeSize", "4",
 		mapping+"2.DeviceName", encrypted, mapping+"2.Ebs.VolumeSize", "4", mapping+"2.Ebs.Encrypted", "true",
 		mapping+"3.DeviceName", untouched, mapping+"3.Ebs.VolumeSize", "1"), "instanceId")
