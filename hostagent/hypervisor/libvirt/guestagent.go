@@ -20,12 +20,19 @@ const agentTimeout = 20 * time.Second
 // addGuestAgentChannel adds the virtio serial port on which qemu-guest-agent listens in the guest. The agent finds the
 // port by its name. libvirt sets the path and permissions of the socket on the host.
 func addGuestAgentChannel(d *libvirtxml.Domain, spec hypervisor.Spec) {
-	if spec.GuestAgent {
-		d.Devices.Channels = []libvirtxml.DomainChannel{{
-			Source: &libvirtxml.DomainChardevSource{UNIX: &libvirtxml.DomainChardevSourceUNIX{Mode: "bind"}},
-			Target: &libvirtxml.DomainChannelTarget{VirtIO: &libvirtxml.DomainChannelTargetVirtIO{Name: "org.qemu.guest_agent.0"}},
-		}}
+	if !spec.GuestAgent {
+		return
 	}
+	d.Devices.Channels = []libvirtxml.DomainChannel{{
+		Source: &libvirtxml.DomainChardevSource{UNIX: &libvirtxml.DomainChardevSourceUNIX{Mode: "bind"}},
+		Target: &libvirtxml.DomainChannelTarget{VirtIO: &libvirtxml.DomainChannelTargetVirtIO{Name: "org.qemu.guest_agent.0"}},
+	}}
+
+	// The controller has 31 ports by default. QEMU's main loop would poll two queues for each, before every disk
+	// request that it serves. Port 0 is reserved for a console.
+	d.Devices.Controllers = append(d.Devices.Controllers, libvirtxml.DomainController{
+		Type: "virtio-serial", VirtIOSerial: &libvirtxml.DomainControllerVirtIOSerial{Ports: new(uint(2))},
+	})
 }
 
 // callGuestAgent runs a libvirt call that the guest's agent answers, with a timeout.
