@@ -10,10 +10,19 @@ func (s *Store) StoredBytes(ctx context.Context, id string) (int64, error) {
 		return have.Allocated, err
 	}
 
-	// rbd counts whole objects. The total includes the blocks that only the marks of snapshots still have.
+	// rbd counts whole objects, with a line for the image and for each mark of a snapshot. It omits the total of a single line.
 	var usage struct {
-		Used int64 `json:"total_used_size"`
+		Images []struct {
+			Used int64 `json:"used_size"`
+		}
 	}
-	err := c.query(ctx, &usage, "du", c.imageName(id))
-	return usage.Used, err
+	if err := c.query(ctx, &usage, "du", c.imageName(id)); err != nil {
+		return 0, err
+	}
+
+	var total int64
+	for _, image := range usage.Images {
+		total += image.Used
+	}
+	return total, nil
 }
