@@ -26,6 +26,8 @@ type version func(ctx context.Context, only string) ([]result, error)
 const buildOld = `git archive -o "$2/source.tar" "$1"
 cd "$2" && tar -xf source.tar
 for flags in deploy/go-flags.sh deploy/dev/go-flags.sh; do if [ -x $flags ]; then GOFLAGS=$($flags); export GOFLAGS; fi; done
+# Only the browser's driver uses this module. Its older versions do not compile with Go 1.27.
+if grep -q 'go-json-experiment/json v0' go.mod; then go get github.com/go-json-experiment/json@v1.27.2; fi
 if [ -d internal/bench ]; then go build -o bench ./internal/bench; else go build -o bench ./internal/test/bench; fi
 printf %s "${GOFLAGS:-}"`
 
