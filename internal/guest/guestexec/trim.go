@@ -44,7 +44,9 @@ func (a Agent) Trim(ctx context.Context, serial string) error {
 		}
 		trimmed[f.Name] = true // it may be mounted several times
 
-		if _, err := a.runFor(ctx, trimTimeout, "PATH=$PATH:/usr/sbin:/sbin; fstrim -- "+Quote(f.Mountpoint)); err != nil {
+		// The blocks of a deleted file are free only after the file system's next commit.
+		script := fmt.Sprintf("PATH=$PATH:/usr/sbin:/sbin; sync -f -- %[1]s; fstrim -- %[1]s", Quote(f.Mountpoint))
+		if _, err := a.runFor(ctx, trimTimeout, script); err != nil {
 			return fmt.Errorf("trim %s: %w", Printable(f.Mountpoint, 100), err)
 		}
 	}

@@ -23,7 +23,6 @@ for d in d e f; do
 	dd if=/dev/urandom of="/data $d/waste" bs=1M count=100 conv=fsync
 	rm "/data $d/waste"
 done
-sync
 echo TRIM ready > /dev/ttyS0
 
 while sleep 3; do
