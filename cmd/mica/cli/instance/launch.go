@@ -68,6 +68,9 @@ func launchCommand(here Machine) *cobra.Command {
 		"`number` of instances, which share a security group and get the free names from NAME-1 upward; --json then prints an array")
 	c.Flags().StringArrayVar(&f.tags, "tag", nil, "`tag` of the instance, as KEY=VALUE; can be repeated")
 	f.autoStop.addTo(c)
+	for _, other := range []string{"watchdog", "device", "lan"} { // such instances always boot
+		c.MarkFlagsMutuallyExclusive("fast-launch", other)
+	}
 	c.Flags().SetNormalizeFunc(func(_ *pflag.FlagSet, name string) pflag.NormalizedName {
 		return pflag.NormalizedName(cli.Either(name == "cloud-init", "user-data", name))
 	})
