@@ -50,7 +50,7 @@ func (a *API) guestLoads(r *http.Request) (any, error) {
 func (a *API) liveHostView(v store.View, h *model.Host, programs map[string]string) HostView {
 	row := hostView(v, h)
 	row.Program = programs[h.ID]
-	row.SwapWarnings = swapWarnings(h, a.Placement)
+	row.SwapWarnings = swapWarnings(h, row.UsedMemoryMiB, a.Placement)
 	if h.Up {
 		row.Load = a.Loads.OfHost(h.ID, v.Now())
 	}

@@ -23,11 +23,12 @@ func TestSwapWarnings(t *testing.T) {
 		{200, model.Host{}, "^$"}, // the agent does not report its swap
 		{150, model.Host{Swap: good}, "^$"},
 		{200, model.Host{Swap: good, CephMiB: 4000}, "^$"},
+		{100, model.Host{Swap: good, CephMiB: 5000}, "^it has promised 5000 MiB more .* stop or migrate guests$"},
 		{200, model.Host{Swap: good}, "promise 8000 MiB more .* add 4000 MiB of swap, or lower the memory ratio$"},
 		{0, model.Host{Swap: plain, MemoryPercent: 150}, "add 3000 MiB of swap.*not encrypted.*zswap is off"},
 	} {
 		x.host.MemoryMiB = 8000
-		got := strings.Join(swapWarnings(&x.host, scheduler.Policy{MemoryPercent: x.cloudPercent}), " ")
+		got := strings.Join(swapWarnings(&x.host, 8000, scheduler.Policy{MemoryPercent: x.cloudPercent}), " ")
 		if !regexp.MustCompile(x.want).MatchString(got) {
 			t.Errorf("%d%%, %+v: %q, want %s", x.cloudPercent, x.host.Swap, got, x.want)
 		}

@@ -44,6 +44,11 @@ func (a *Agent) promisedMemory() (guests []overcommit.Guest, memoryMiB int64) {
 		})
 	}
 
+	// The guest that boots for a fast launch template was promised nothing, and nobody misses it.
+	a.assignments.Each("template/", func(i *agentpb.Item) {
+		guests = append(guests, overcommit.Guest{Instance: i.GetTemplate().GetId(), Spot: true})
+	})
+
 	memoryMiB = a.cfg.MemoryMiB
 	if a.cfg.Ceph != nil {
 		memoryMiB -= int64(a.cfg.Ceph.MemoryMiB())

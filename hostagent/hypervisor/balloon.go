@@ -17,7 +17,7 @@ type Reclaimer interface {
 	// Reclaim inflates a running guest's balloon by kib, or as far as the guest allows, and releases it again. A
 	// migration or a save of the guest interrupts it.
 	Reclaim(ctx context.Context, instance string, epoch, kib int64) error
-	// Processes returns the process IDs of the guests, by instance. It does not wait for the hypervisor.
+	// Processes returns the process IDs of the guests, by the ID of their instance or template. It does not wait for the hypervisor.
 	Processes() map[string]int
 }
 

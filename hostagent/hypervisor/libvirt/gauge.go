@@ -51,7 +51,7 @@ func readLoad(root fs.FS, prefix string) (hypervisor.LoadCounters, error) {
 	}
 	out.AvailableKiB = min(out.MemoryKiB, out.AvailableKiB+reclaimableARC(root))
 
-	for instance, pid := range guestProcesses(root, prefix) {
+	for instance, pid := range guestProcesses(root, prefix, "i-*") {
 		if g, ok := readProcess(root, "proc/"+strconv.Itoa(pid)); ok {
 			out.Guests[instance] = g
 		}
@@ -59,10 +59,10 @@ func readLoad(root fs.FS, prefix string) (hypervisor.LoadCounters, error) {
 	return out, nil
 }
 
-// guestProcesses returns the process IDs in libvirt's files, by instance.
-func guestProcesses(root fs.FS, prefix string) map[string]int {
+// guestProcesses returns the process IDs in libvirt's files, for the guests whose IDs match a pattern.
+func guestProcesses(root fs.FS, prefix, pattern string) map[string]int {
 	pids := map[string]int{}
-	files, _ := fs.Glob(root, "run/libvirt/qemu/"+DomainName(prefix, "i-*")+".pid") // the pattern is valid
+	files, _ := fs.Glob(root, "run/libvirt/qemu/"+DomainName(prefix, pattern)+".pid") // the pattern is valid
 	for _, file := range files {
 		text, _ := fs.ReadFile(root, file) // the guest may have just ended
 		if pid, err := strconv.Atoi(strings.TrimSpace(string(text))); err == nil {

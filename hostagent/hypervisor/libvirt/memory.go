@@ -46,7 +46,7 @@ func readMemory(root fs.FS, prefix string) (m hypervisor.Memory) {
 	}
 
 	pageKiB := int64(os.Getpagesize() >> 10)
-	for _, pid := range guestProcesses(root, prefix) {
+	for _, pid := range guestProcesses(root, prefix, "i-*") {
 		process := "proc/" + strconv.Itoa(pid)
 		m.SwappedKiB += sumOf(fieldsAfter(read(process+"/status"), "VmSwap:"), 0)
 		m.ResidentKiB += sumOf(strings.Fields(read(process+"/statm")), 1) * pageKiB

@@ -99,7 +99,7 @@ func (d *Driver) mayBeInflated(instance string) bool {
 }
 
 // Processes implements hypervisor.Reclaimer.
-func (d *Driver) Processes() map[string]int { return guestProcesses(os.DirFS("/"), d.opt.Prefix) }
+func (d *Driver) Processes() map[string]int { return guestProcesses(os.DirFS("/"), d.opt.Prefix, "*") }
 
 // GuestMemory implements hypervisor.Reclaimer.
 func (d *Driver) GuestMemory(ctx context.Context, instance string) (hypervisor.GuestMemory, error) {
