@@ -81,6 +81,8 @@ type Kernel struct {
 	redirects       map[string]string
 	warnedNoShaping bool // the warning that this kernel cannot limit bandwidth has been logged
 
+	warnedNoBatching bool // the warning that the packets of VPN tunnels cannot be merged has been logged
+
 	cannotMeter   bool       // the kernel lacks the nftables features that count traffic for billing
 	finalReadings []Transfer // the last traffic counts of deleted VPC namespaces, kept until they are reported
 }

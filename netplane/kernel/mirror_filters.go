@@ -4,7 +4,6 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
-	"slices"
 
 	"github.com/vishvananda/netlink"
 	"github.com/vishvananda/netlink/nl"
@@ -102,24 +101,6 @@ func injectAt(veth, tap netlink.Link) error {
 // them. Normally that work is put off until the physical device (offloading). But a copy may be wrapped again by the
 // tunnel between hosts, and Linux cannot offload through two tunnels.
 func disableOffloads(name string) error {
-	ethtool, err := netlink.GenlFamilyGet(unix.ETHTOOL_GENL_NAME)
-	if err != nil {
-		return fmt.Errorf("find the ethtool netlink family: %w", err)
-	}
-
-	device := nl.NewRtAttr(unix.NLA_F_NESTED|unix.ETHTOOL_A_FEATURES_HEADER, nil)
-	device.AddRtAttr(unix.ETHTOOL_A_HEADER_DEV_NAME, nl.ZeroTerminated(name))
-	// Turn checksum offload off, by listing the feature without a value. That also turns off the segmentation offloads,
-	// which depend on it.
-	features := nl.NewRtAttr(unix.NLA_F_NESTED|unix.ETHTOOL_A_FEATURES_WANTED, nil)
-	features.AddRtAttr(unix.NLA_F_NESTED|unix.ETHTOOL_A_BITSET_BITS, nil).
-		AddRtAttr(unix.NLA_F_NESTED|unix.ETHTOOL_A_BITSET_BITS_BIT, nil).
-		AddRtAttr(unix.ETHTOOL_A_BITSET_BIT_NAME, nl.ZeroTerminated("tx-checksum-ip-generic"))
-
-	req := nl.NewNetlinkRequest(int(ethtool.ID), unix.NLM_F_ACK)
-	// Write the generic netlink header by hand, because the library's Genlmsg type leaves its two reserved bytes
-	// undefined.
-	req.AddRawData(slices.Concat([]byte{unix.ETHTOOL_MSG_FEATURES_SET, unix.ETHTOOL_GENL_VERSION, 0, 0}, device.Serialize(), features.Serialize()))
-	_, err = req.Execute(unix.NETLINK_GENERIC, 0)
-	return err
+	// The segmentation offloads depend on this one, so the kernel turns them off too.
+	return setOffloads(name, false, "tx-checksum-ip-generic")
 }

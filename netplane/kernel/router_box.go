@@ -81,6 +81,7 @@ func (k *Kernel) applyTunnelNamespace(ctx context.Context, t plan.TunnelNamespac
 	if err := k.connectToHost(t.HostLink); err != nil {
 		return err
 	}
+	k.batchEncrypted(t)
 
 	return netns.In(t.Name, func() error {
 		link, err := netlink.LinkByName(plan.GatewayLink)
@@ -137,6 +138,8 @@ func (k *Kernel) applyBoxNetwork(box plan.BoxNamespace) error {
 			return err
 		}
 	}
+
+	k.batchDecrypted(box, links)
 	return k.applyRouting(n, links)
 }
 

@@ -33,6 +33,7 @@ type TunnelNamespace struct {
 	Name      string // <prefix>-<tunnel id>
 	Device    string // the name of the engine's device in the box
 	MTU       int    // of Device
+	WireGuard bool   // false means IPsec
 	Sysctls   []Sysctl
 	Tables    []Table
 	HostLink  Link         // the host's end of the link; the other end is GatewayLink
@@ -101,6 +102,7 @@ func (b *boxBuilder) addTunnel(t VPNTunnel) {
 		Name:      name,
 		Device:    TunnelDeviceName(t.ID),
 		MTU:       t.mtu(),
+		WireGuard: t.WireGuard,
 		Sysctls:   append([]Sysctl{{Path: "net/ipv4/ip_forward", Value: "0"}}, isolationSysctls()...),
 		Tables:    t.outsideTables(),
 		HostLink:  Link{Name: hostLink, Kind: KindVeth, MAC: outer, MTU: VPNMTU, Peer: GatewayLink, PeerMAC: inner, PeerIn: name},

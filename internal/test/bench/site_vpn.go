@@ -129,7 +129,8 @@ func connectSites(ctx context.Context, undo *teardown) (sites [2]*vpnSite, err e
 	for _, s := range sites {
 		script += fmt.Sprintf("ip -n %s link set lo up\n", s.host)
 		script += fmt.Sprintf("ip -n %s addr add %s/24 dev eth0\n", s.host, s.wanAddress())
-		script += fmt.Sprintf("ip -n %s link set eth0 up\n", s.host)
+		// A real line carries single packets. A veth would pass merged ones on, and so save the receiver's work.
+		script += fmt.Sprintf("ip -n %s link set eth0 gso_max_segs 1 up\n", s.host)
 		script += fmt.Sprintf("ip -n %s route add default via %s\n", s.host, s.peer.wanAddress())
 	}
 	return sites, command(ctx, "sh", "-c", script)

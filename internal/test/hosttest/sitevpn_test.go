@@ -13,7 +13,7 @@ import (
 // may lack.
 //
 //testrun:takes 5m
-//testrun:covers hostagent/network/sitevpn netplane/kernel/vpn_device.go
+//testrun:covers hostagent/network/sitevpn netplane/kernel/vpn_device.go netplane/kernel/batching.go
 func TestSiteVPNUnderSystemd(t *testing.T) {
 	testkit.Long(t, testkit.GroupHost)
 	h := openHost(t, "vpn-host")

@@ -289,7 +289,7 @@ func (v *vpnRun) checkRemoval() {
 }
 
 //testrun:takes 30s
-//testrun:covers hostagent/network/sitevpn controlplane/compute/routerbox internal/aws/vpnconfig
+//testrun:covers hostagent/network/sitevpn controlplane/compute/routerbox internal/aws/vpnconfig netplane/kernel/batching.go
 func TestVPNToPlainWireGuard(t *testing.T) {
 	testkit.Long(t, testkit.GroupSites)
 	v := newVPNRun(t, "wg-quick")
@@ -304,6 +304,7 @@ func TestVPNToPlainWireGuard(t *testing.T) {
 
 	v.verify("at first", v.basics())
 	v.checkSegmentSize(1420)
+	v.checkBatching()
 	v.checkEngine(0, kernel.HasWireGuard(), "wireguard")
 	v.checkSources()
 	v.checkACL()
@@ -356,7 +357,7 @@ func (v *vpnRun) checkACL() {
 }
 
 //testrun:takes 40s
-//testrun:covers hostagent/network/sitevpn controlplane/compute/routerbox internal/aws/vpnconfig
+//testrun:covers hostagent/network/sitevpn controlplane/compute/routerbox internal/aws/vpnconfig netplane/kernel/batching.go
 func TestVPNToPlainStrongSwan(t *testing.T) {
 	testkit.Long(t, testkit.GroupSites)
 	v := newVPNRun(t, "charon-systemd", "swanctl")
