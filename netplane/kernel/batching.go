@@ -1,6 +1,7 @@
 package kernel
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"strconv"
@@ -9,96 +10,147 @@ import (
 
 	"github.com/vishvananda/netlink"
 
+	"github.com/micacloud/mica/netplane/kernel/internal/nlmsg"
 	"github.com/micacloud/mica/netplane/kernel/netns"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
 // Each namespace and bridge costs about the same for a packet of any size. Guests therefore send TCP in segments of up
-// to 64 KiB, which are split only for the wire. A VPN tunnel's engine instead writes packets of the wire's size, and
-// each would cross every namespace by itself.
+// to 64 KiB, which are split only for the wire. A VPN tunnel instead delivers packets of the wire's size, and each would
+// cross every namespace by itself.
 //
-// The veth pairs behind an engine therefore work like a network card. The receiving end collects packets for a moment,
-// and merges those of one connection (generic receive offload, GRO). The firewall still checks the merged packet, and
-// the kernel restores the original packets before they reach a wire or a UDP socket.
+// The device behind a tunnel's engine therefore works like a network card. It collects packets for a moment, and merges
+// those of one connection (generic receive offload, GRO). The firewall still checks the merged packet, and the kernel
+// restores the original packets before they reach a wire or a UDP socket.
 
-// batchDelay is how long a veth collects packets. With 100 µs, a link of 300 Mbit/s merges too few. With much more, a
-// fast link overflows the veth's queue of 256 packets.
+// batchDelay is how long a device collects packets. With 100 µs, a link of 300 Mbit/s merges too few. With much more, a
+// fast link would overflow a veth's queue of 256 packets.
 const batchDelay = 200 * time.Microsecond
 
-// The kernel's names of the offloads that merge packets, and of those that let a device send large TCP segments.
+// The kernel's names of offloads.
 var (
-	mergeOffloads = []string{"rx-gro", "rx-udp-gro-forwarding"}
-	tcpOffloads   = []string{"tx-tcp-segmentation", "tx-tcp6-segmentation", "tx-tcp-ecn-segmentation", "tx-tcp-mangleid-segmentation"}
+	mergeTCP = []string{"rx-gro"}
+	mergeUDP = []string{"rx-gro", "rx-udp-gro-forwarding"}
+	// largeTCP lets a device send large TCP segments.
+	largeTCP = []string{"tx-tcp-segmentation", "tx-tcp6-segmentation", "tx-tcp-ecn-segmentation", "tx-tcp-mangleid-segmentation"}
 )
 
-// vethEnd is one end of a veth pair.
-type vethEnd struct {
+// netDevice names a network device in any namespace.
+type netDevice struct {
 	namespace string // empty for the calling thread's namespace
-	device    string
+	name      string
 }
 
-// do calls fn in the end's namespace.
-func (e vethEnd) do(fn func() error) error {
-	if e.namespace == "" {
+// do calls fn in the device's namespace.
+func (d netDevice) do(fn func() error) error {
+	if d.namespace == "" {
 		return fn()
 	}
-	return netns.In(e.namespace, fn)
+	return netns.In(d.namespace, fn)
 }
 
-// batchEncrypted merges the UDP packets that a WireGuard tunnel sends. It runs in the host's namespace. IPsec's packets
-// cannot be merged, because they have no checksum.
-func (k *Kernel) batchEncrypted(t plan.TunnelNamespace) {
-	if t.WireGuard {
-		k.applyBatching(vethEnd{t.Name, plan.GatewayLink}, vethEnd{device: t.HostLink.Name}, true)
+// applyBatching makes the devices behind a router box's engines merge packets. It runs in the host's namespace. A
+// tunnel also works without merging, so a failure is only logged.
+func (k *Kernel) applyBatching(box plan.BoxNamespace) {
+	if err := k.batchBox(box); err != nil && !k.warnedNoBatching {
+		k.warnedNoBatching = true
+		k.log.Warn("VPN tunnels need more processor time, because their packets cannot be merged", "gateway", box.ID, "err", err)
 	}
 }
 
-// batchDecrypted merges the TCP segments that a router box sends into its VPC, if no engine has merged them yet.
-// devices are those of the box, in whose namespace it runs.
-func (k *Kernel) batchDecrypted(box plan.BoxNamespace, devices linkCache) {
-	// A veth that merges packets must split large ones first, which would slow the traffic between a transit gateway's VPCs.
-	wanted := len(box.Legs) == 1 && sendsSinglePackets(box, devices)
-
-	for _, leg := range box.Legs {
-		vpc, applied := k.applied[leg.VPCID]
-		if applied && devices[leg.Link.Name] != nil {
-			k.applyBatching(vethEnd{device: leg.Link.Name}, vethEnd{vpc.Name, leg.Port}, wanted)
+func (k *Kernel) batchBox(box plan.BoxNamespace) error {
+	devices := map[string]netlink.Link{}
+	err := netns.In(box.Name, func() error {
+		all, err := nlmsg.Retry(netlink.LinkList)
+		for _, link := range all {
+			devices[link.Attrs().Name] = link
 		}
+		return err
+	})
+	if err != nil {
+		return err
 	}
-}
 
-// sendsSinglePackets reports whether all of a box's engines are programs without offloads. The kernel's WireGuard and
-// IPsec merge what they decrypt, and so does a program that uses virtio-net headers on its tun device.
-func sendsSinglePackets(box plan.BoxNamespace, devices linkCache) bool {
-	found := false
+	var errs []error
+	started, unmerged := 0, 0
 	for _, t := range box.Tunnels {
-		device, started := devices[t.Device]
-		if !started {
+		device, exists := devices[t.Device]
+		if !exists {
 			continue
 		}
 
-		tun, isTun := device.(*netlink.Tuntap)
-		if !isTun || tun.Flags&netlink.TUNTAP_VNET_HDR != 0 {
-			return false
+		started++
+		if lacksOffloads(device) {
+			unmerged++
 		}
-		found = true
+		errs = append(errs, k.batchTunnel(box, t, device))
 	}
-	return found
+
+	// A tun device cannot merge packets, so the leg does it. That leg must split large segments first, which would slow
+	// the traffic of other engines, and that between a transit gateway's VPCs.
+	wanted := unmerged > 0 && unmerged == started && len(box.Legs) == 1
+	for _, leg := range box.Legs {
+		if vpc, applied := k.applied[leg.VPCID]; applied {
+			sender, receiver := netDevice{box.Name, leg.Link.Name}, netDevice{vpc.Name, leg.Port}
+			errs = append(errs, k.batchVeth(sender, receiver, mergeTCP, wanted))
+		}
+	}
+	return errors.Join(errs...)
 }
 
-// applyBatching turns merging on or off for one direction of a veth pair. A tunnel also works without merging, so a
-// failure is only logged.
-func (k *Kernel) applyBatching(sender, receiver vethEnd, on bool) {
-	if err := k.setBatching(sender, receiver, on); err != nil && !k.warnedNoBatching {
-		k.warnedNoBatching = true
-		k.log.Warn("VPN tunnels need more processor time, because their packets cannot be merged; that needs Linux 5.13", "err", err)
-	}
+// lacksOffloads reports whether a tunnel's device belongs to a program that handles each packet by itself. A program
+// with offloads needs virtio-net headers on its tun device.
+func lacksOffloads(device netlink.Link) bool {
+	tun, isTun := device.(*netlink.Tuntap)
+	return isTun && tun.Flags&netlink.TUNTAP_VNET_HDR == 0
 }
 
-func (k *Kernel) setBatching(sender, receiver vethEnd, on bool) error {
+// batchTunnel does the part of the merging that concerns only one tunnel, whose engine has the given device.
+func (k *Kernel) batchTunnel(box plan.BoxNamespace, t plan.TunnelNamespace, device netlink.Link) error {
+	// IPsec's packets have no checksum, which the kernel needs to merge them.
+	if !t.WireGuard {
+		return nil
+	}
+
+	// The kernel's WireGuard merges what it has decrypted, but by default it does not wait for the next packet.
+	if _, inKernel := device.(*netlink.Wireguard); inKernel {
+		return k.setBatchDelay(netDevice{box.Name, t.Device}, batchDelay, func(*os.Root) error { return nil })
+	}
+
+	sender, receiver := netDevice{t.Name, plan.GatewayLink}, netDevice{name: t.HostLink.Name}
+	return k.batchVeth(sender, receiver, mergeUDP, lacksOffloads(device))
+}
+
+// batchVeth turns merging on or off for one direction of a veth pair.
+func (k *Kernel) batchVeth(sender, receiver netDevice, offloads []string, on bool) error {
+	delay, deferrals := time.Duration(0), "0"
+	if on {
+		delay, deferrals = batchDelay, "1"
+	}
+
+	return k.setBatchDelay(receiver, delay, func(settings *os.Root) error {
+		if err := receiver.do(func() error { return setOffloads(receiver.name, on, offloads...) }); err != nil {
+			return err
+		}
+
+		// A veth assumes that a sender of large TCP segments has nothing to merge.
+		if err := sender.do(func() error { return setOffloads(sender.name, !on, largeTCP...) }); err != nil {
+			return err
+		}
+
+		// Without a deferral, the veth would handle each packet at once and restart its timer, which costs more than it saves.
+		return settings.WriteFile("napi_defer_hard_irqs", []byte(deferrals), 0)
+	})
+}
+
+// setBatchDelay sets how long a device collects packets. If that is a change, it first calls prepare with the device's
+// directory in sysfs. The delay therefore shows that the other settings are complete.
+func (k *Kernel) setBatchDelay(device netDevice, delay time.Duration, prepare func(settings *os.Root) error) error {
+	const file = "gro_flush_timeout"
+
 	var settings *os.Root
-	err := receiver.do(func() (err error) {
-		settings, err = netns.OpenDevice(receiver.device)
+	err := device.do(func() (err error) {
+		settings, err = netns.OpenDevice(device.name)
 		return err
 	})
 	if err != nil {
@@ -106,31 +158,16 @@ func (k *Kernel) setBatching(sender, receiver vethEnd, on bool) error {
 	}
 	defer settings.Close()
 
-	delay, deferrals := "0", "0"
-	if on {
-		delay, deferrals = strconv.FormatInt(batchDelay.Nanoseconds(), 10), "1"
-	}
-
-	// The delay is written last, so it shows that the other settings are complete.
-	current, err := settings.ReadFile("gro_flush_timeout")
-	if err != nil || strings.TrimSpace(string(current)) == delay {
+	want := strconv.FormatInt(delay.Nanoseconds(), 10)
+	current, err := settings.ReadFile(file)
+	if err != nil || strings.TrimSpace(string(current)) == want {
 		return err
 	}
 
-	return k.runStep(fmt.Sprintf("set batching of %s%s to %t", receiver.device, in(receiver.namespace), on), func() error {
-		if err := receiver.do(func() error { return setOffloads(receiver.device, on, mergeOffloads...) }); err != nil {
+	return k.runStep(fmt.Sprintf("let %s%s collect packets for %v", device.name, in(device.namespace), delay), func() error {
+		if err := prepare(settings); err != nil {
 			return err
 		}
-
-		// A veth assumes that a sender that may send large TCP segments has nothing to merge.
-		if err := sender.do(func() error { return setOffloads(sender.device, !on, tcpOffloads...) }); err != nil {
-			return err
-		}
-
-		// Without a deferral, the veth would handle each packet at once and restart its timer, which costs more than it saves.
-		if err := settings.WriteFile("napi_defer_hard_irqs", []byte(deferrals), 0); err != nil {
-			return err
-		}
-		return settings.WriteFile("gro_flush_timeout", []byte(delay), 0)
+		return settings.WriteFile(file, []byte(want), 0)
 	})
 }

@@ -52,7 +52,17 @@ func (k *Kernel) applyBox(ctx context.Context, box plan.BoxNamespace) error {
 			return err
 		}
 	}
-	return netns.In(box.Name, func() error { return k.applyBoxNetwork(box) })
+	return k.applyBoxDevices(box)
+}
+
+// applyBoxDevices configures the devices that a router box has now. It runs in the host's namespace.
+func (k *Kernel) applyBoxDevices(box plan.BoxNamespace) error {
+	if err := netns.In(box.Name, func() error { return k.applyBoxNetwork(box) }); err != nil {
+		return err
+	}
+
+	k.applyBatching(box)
+	return nil
 }
 
 // applyIsolatedNamespace creates a namespace if it is missing, and writes its settings and its firewall.
@@ -81,7 +91,6 @@ func (k *Kernel) applyTunnelNamespace(ctx context.Context, t plan.TunnelNamespac
 	if err := k.connectToHost(t.HostLink); err != nil {
 		return err
 	}
-	k.batchEncrypted(t)
 
 	return netns.In(t.Name, func() error {
 		link, err := netlink.LinkByName(plan.GatewayLink)
@@ -138,8 +147,6 @@ func (k *Kernel) applyBoxNetwork(box plan.BoxNamespace) error {
 			return err
 		}
 	}
-
-	k.batchDecrypted(box, links)
 	return k.applyRouting(n, links)
 }
 

@@ -118,7 +118,7 @@ func (k *Kernel) HasTunnel(tunnelID string) bool {
 }
 
 // MoveTunnelDevice moves a device from a tunnel's namespace into the tunnel's router box, where it gets the planned name,
-// address and routes.
+// address and routes. It runs in the host's namespace.
 func (k *Kernel) MoveTunnelDevice(tunnelID, device string) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -141,7 +141,7 @@ func (k *Kernel) MoveTunnelDevice(tunnelID, device string) error {
 	if err != nil {
 		return err
 	}
-	return netns.In(box.Name, func() error { return k.applyBoxNetwork(box) })
+	return k.applyBoxDevices(box)
 }
 
 // moveLink gives a device a new name, and moves it to the namespace with the given file descriptor.

@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/hostagent/network/sitevpn"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
+	"github.com/micacloud/mica/netplane/kernel/netns"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -58,7 +59,11 @@ func (s *site) pollBoxes() {
 		for _, item := range items {
 			if id := item.GetRouterBox().GetId(); id != "" {
 				running[id] = s.boxOn(n, id)
-				running[id].Poll(s.t.Context())
+				err := netns.In(m.namespace, func() error {
+					running[id].Poll(s.t.Context())
+					return nil
+				})
+				require.NoError(s.t, err)
 			}
 		}
 		m.boxes = running

@@ -37,28 +37,32 @@ func (v *vpnRun) checkBatching() {
 	tunnel := box.Tunnels[slices.IndexFunc(box.Tunnels, func(t plan.TunnelNamespace) bool { return t.ID == routerbox.TunnelID(v.connection, 0) })]
 	vpc := plan.BoxNamespaceName(m.prefix, box.Legs[0].VPCID)
 
-	encrypted := v.openBatcher(m.namespace, tunnel.HostLink.Name, true)
-	defer encrypted.close()
-	decrypted := v.openBatcher(vpc, box.Legs[0].Port, !kernel.HasWireGuard())
-	defer decrypted.close()
+	// The kernel's WireGuard merges packets itself. For wireguard-go, the veth pairs on both sides do.
+	inKernel := kernel.HasWireGuard()
+	engine := v.openBatcher(box.Name, tunnel.Device, inKernel)
+	defer engine.close()
+	hostLink := v.openBatcher(m.namespace, tunnel.HostLink.Name, !inKernel)
+	defer hostLink.close()
+	leg := v.openBatcher(vpc, box.Legs[0].Port, !inKernel)
+	defer leg.close()
 
 	// The far guest's packets also cross the tunnel between the hosts.
 	for _, g := range []*guest{v.near, v.far} {
 		own, office := v.connectToOffice(g)
-		upload := encrypted.count(func() { v.sendBulk(own, office) })
-		download := decrypted.count(func() { v.sendBulk(office, own) })
+		upload := hostLink.count(func() { v.sendBulk(own, office) })
+		download := leg.count(func() { v.sendBulk(office, own) })
 
 		v.t.Logf("%s: the host forwarded an upload in %d packets, and the VPC a download in %d", g.name, upload, download)
-		if upload >= bulkPackets {
-			v.t.Errorf("%s: the host has not merged the encrypted packets", g.name)
+		if upload >= bulkPackets && !inKernel {
+			v.t.Errorf("%s: the encrypted packets were not merged", g.name)
 		}
-		if download >= bulkPackets && !kernel.HasWireGuard() {
-			v.t.Errorf("%s: the VPC has not merged the decrypted packets", g.name)
+		if download >= bulkPackets {
+			v.t.Errorf("%s: the decrypted packets were not merged", g.name)
 		}
 	}
 }
 
-// batcher is the end of a veth pair that may merge the packets that it receives.
+// batcher is a device that may merge the packets that it receives.
 type batcher struct {
 	t         testing.TB
 	namespace string
