@@ -102,10 +102,3 @@ func (a *Agent) takeOverDisk(ctx context.Context, want *agentpb.Volume) (done bo
 	}
 	return err == nil, errors.Join(err, a.snapshots.forgetVolume(want.Renames))
 }
-
-// awaitsTakeOver reports whether the file with this volume's ID is about to be renamed by takeOverDisk. Such a file is
-// from before a failover, and must not be used or deleted as this volume's file.
-func (a *Agent) awaitsTakeOver(volume string) (awaits bool) {
-	a.assignments.Each("volume/", func(i *agentpb.Item) { awaits = awaits || i.GetVolume().Renames == volume })
-	return awaits
-}

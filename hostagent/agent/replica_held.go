@@ -262,7 +262,7 @@ func (h *heldDisks) reconcile(ctx context.Context, file string) (time.Duration, 
 // deleteUnassigned deletes a held disk that the servers no longer list, unless its volume is returning and will reuse
 // the file. It returns when to try again, or 0.
 func (h *heldDisks) deleteUnassigned(file string) (time.Duration, error) {
-	if !h.assignmentsReceived.Load() || h.a.awaitsTakeOver(file) {
+	if !h.assignmentsReceived.Load() || h.a.assignments.AwaitsTakeOver(file) {
 		return 2 * time.Second, nil
 	}
 	if err := h.a.cfg.Images.DeleteVolume(file); err != nil {

@@ -243,7 +243,7 @@ func (l *volumeLoader) reconcile(ctx context.Context, id string) (time.Duration,
 		return 0, err
 	}
 	// After a failover, the old file with this name belongs to another volume, and is about to be renamed.
-	if l.a.awaitsTakeOver(id) {
+	if l.a.assignments.AwaitsTakeOver(id) {
 		return time.Second, nil
 	}
 

@@ -35,7 +35,7 @@ func (v localVolumes) Image(ctx context.Context, volume string) error {
 		return boot.ErrNotYet // the servers send the volume's description with the guest's, or right after it
 	}
 
-	if v.a.awaitsTakeOver(volume) {
+	if v.a.assignments.AwaitsTakeOver(volume) {
 		return boot.ErrNotYet
 	}
 	if want.Exists && want.From == nil && want.Snapshot == "" && v.a.cfg.Images.InCeph(volume) {
@@ -105,7 +105,7 @@ func (v localVolumes) Volume(ctx context.Context, volume string) (hypervisor.Dis
 		return none, &boot.Failure{Code: "Server.InternalError", Message: fmt.Sprintf("volume %s no longer exists", volume)}
 	}
 
-	if want.From != nil || want.To != "" || want.Renames != "" || v.a.awaitsTakeOver(volume) {
+	if want.From != nil || want.To != "" || want.Renames != "" || v.a.assignments.AwaitsTakeOver(volume) {
 		return none, boot.ErrNotYet // the file is moving to another host or another volume; wait until that is over
 	}
 	if want.Exists && !want.Incoming {
@@ -290,7 +290,7 @@ func (v localVolumes) Abandon(volume string) error {
 // deleteStaleCopy removes this host's file of a volume that belongs to another host. It does nothing if the volume, or
 // another volume that is about to take over the file, belongs here.
 func (a *Agent) deleteStaleCopy(volume string) error {
-	if have := a.assignments.Volume(volume); (have != nil && !have.Incoming) || a.awaitsTakeOver(volume) {
+	if have := a.assignments.Volume(volume); (have != nil && !have.Incoming) || a.assignments.AwaitsTakeOver(volume) {
 		return nil
 	}
 	return a.deleteVolumeFile(volume)

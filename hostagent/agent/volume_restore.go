@@ -20,7 +20,7 @@ import (
 func (a *Agent) restoresBegunBy(update *agentpb.Update) (volumes []string) {
 	for _, item := range update.Put {
 		v := item.GetVolume()
-		if !v.GetRestored() || v.Exists || v.Deleted || v.Incoming || v.From != nil || v.Label == nil || a.awaitsTakeOver(v.Id) {
+		if !v.GetRestored() || v.Exists || v.Deleted || v.Incoming || v.From != nil || v.Label == nil || a.assignments.AwaitsTakeOver(v.Id) {
 			continue
 		}
 		had := a.assignments.Volume(v.Id)

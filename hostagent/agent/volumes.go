@@ -57,7 +57,7 @@ func (a *Agent) reconcileVolume(ctx context.Context, id string) (time.Duration, 
 	}
 
 	switch {
-	case (want.Deleted || want.From != nil || want.Fetch) && a.awaitsTakeOver(id):
+	case (want.Deleted || want.From != nil || want.Fetch) && a.assignments.AwaitsTakeOver(id):
 		return 2 * time.Second, nil
 	case want.Deleted:
 	case want.From != nil:

@@ -52,6 +52,7 @@ type Set struct {
 	rev     uint64       // increases with every change to the set
 	// All items except interfaces and DNS records, by key; copied on change unless Options.InPlace is set.
 	items map[string]*agentpb.Item
+	kinds *kindIndex // an index of items; nil in the partial sets from which the network is planned
 	// nics holds the items of network interfaces. There may be thousands, so this map is changed in place.
 	nics         map[string]*agentpb.Item
 	separateNICs bool    // the servers send each interface as its own item, instead of inside its VPC
@@ -138,7 +139,7 @@ func (a *Set) load() error {
 // replaceAll replaces the set's contents in memory. The caller holds mu, or is the only user of the set.
 func (a *Set) replaceAll(all map[string]*agentpb.Item) {
 	a.items, a.nics, a.separateNICs, a.anyKept = map[string]*agentpb.Item{}, map[string]*agentpb.Item{}, false, false
-	a.records = records{}
+	a.records, a.kinds = records{}, newKindIndex()
 
 	for key, item := range all {
 		switch {
@@ -148,6 +149,7 @@ func (a *Set) replaceAll(all map[string]*agentpb.Item) {
 			a.nics[key] = item
 		default:
 			a.items[key] = item
+			a.kinds.set(key, item)
 		}
 		a.separateNICs, a.anyKept = a.separateNICs || item.GetVpc().GetFlat(), a.anyKept || item.Kept
 	}
@@ -258,6 +260,7 @@ func (a *Set) applyIncremental(u *agentpb.Update) (changed []string, ok bool, er
 				next, copied = maps.Clone(next), true
 			}
 			in, boots = next, boots || strings.HasPrefix(key, "boot/")
+			a.kinds.set(key, item)
 		}
 		if item == nil {
 			delete(in, key)
@@ -367,14 +370,18 @@ func (a *Set) Boot(instance string) *agentpb.Boot {
 	return item.GetBoot()
 }
 
-// Each calls fn for every item whose key has the given prefix, in the order of the keys.
+// Each calls fn for every item whose key has the given prefix, in the order of the keys. The prefix begins with a kind,
+// such as "boot/".
 func (a *Set) Each(prefix string, fn func(*agentpb.Item)) {
 	var found []*agentpb.Item
 
 	a.mu.RLock()
 	in := a.items
-	if isNIC(prefix) {
+	switch {
+	case isNIC(prefix):
 		in = a.nics
+	case a.kinds != nil:
+		in = a.kinds.items[kindOf(prefix)]
 	}
 	for k, item := range in {
 		if strings.HasPrefix(k, prefix) {
