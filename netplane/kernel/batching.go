@@ -23,17 +23,29 @@ import (
 // those of one connection (generic receive offload, GRO). The firewall still checks the merged packet, and the kernel
 // restores the original packets before they reach a wire or a UDP socket.
 
-// batchDelay is how long a device collects packets. With 100 µs, a link of 300 Mbit/s merges too few. With much more, a
-// fast link would overflow a veth's queue of 256 packets.
-const batchDelay = 200 * time.Microsecond
-
-// The kernel's names of offloads.
-var (
-	mergeTCP = []string{"rx-gro"}
-	mergeUDP = []string{"rx-gro", "rx-udp-gro-forwarding"}
-	// largeTCP lets a device send large TCP segments.
-	largeTCP = []string{"tx-tcp-segmentation", "tx-tcp6-segmentation", "tx-tcp-ecn-segmentation", "tx-tcp-mangleid-segmentation"}
+const (
+	// wireGuardDelay is how long the kernel's WireGuard waits for the next segment of a connection.
+	wireGuardDelay = 200 * time.Microsecond
+	// encryptedDelay is how long a veth collects a program's encrypted packets. It delays every one of them.
+	encryptedDelay = 400 * time.Microsecond
+	// decryptedDelay is the same for the decrypted packets. It is longer, because the first packet after a pause does not
+	// wait, and each merge also saves an acknowledgement. The veth's queue of 256 packets lasts up to 3.6 Gbit/s.
+	decryptedDelay = 800 * time.Microsecond
 )
+
+// merging says which packets a veth merges, and how long it collects them.
+type merging struct {
+	offloads []string
+	delay    time.Duration
+}
+
+var (
+	mergeUDP = merging{[]string{"rx-gro", "rx-udp-gro-forwarding"}, encryptedDelay}
+	mergeTCP = merging{[]string{"rx-gro"}, decryptedDelay}
+)
+
+// largeTCP are the offloads that let a device send large TCP segments.
+var largeTCP = []string{"tx-tcp-segmentation", "tx-tcp6-segmentation", "tx-tcp-ecn-segmentation", "tx-tcp-mangleid-segmentation"}
 
 // netDevice names a network device in any namespace.
 type netDevice struct {
@@ -114,7 +126,7 @@ func (k *Kernel) batchTunnel(box plan.BoxNamespace, t plan.TunnelNamespace, devi
 
 	// The kernel's WireGuard merges what it has decrypted, but by default it does not wait for the next packet.
 	if _, inKernel := device.(*netlink.Wireguard); inKernel {
-		return k.setBatchDelay(netDevice{box.Name, t.Device}, batchDelay, func(*os.Root) error { return nil })
+		return k.setBatchDelay(netDevice{box.Name, t.Device}, wireGuardDelay, func(*os.Root) error { return nil })
 	}
 
 	sender, receiver := netDevice{t.Name, plan.GatewayLink}, netDevice{name: t.HostLink.Name}
@@ -122,14 +134,14 @@ func (k *Kernel) batchTunnel(box plan.BoxNamespace, t plan.TunnelNamespace, devi
 }
 
 // batchVeth turns merging on or off for one direction of a veth pair.
-func (k *Kernel) batchVeth(sender, receiver netDevice, offloads []string, on bool) error {
+func (k *Kernel) batchVeth(sender, receiver netDevice, how merging, on bool) error {
 	delay, deferrals := time.Duration(0), "0"
 	if on {
-		delay, deferrals = batchDelay, "1"
+		delay, deferrals = how.delay, "1"
 	}
 
 	return k.setBatchDelay(receiver, delay, func(settings *os.Root) error {
-		if err := receiver.do(func() error { return setOffloads(receiver.name, on, offloads...) }); err != nil {
+		if err := receiver.do(func() error { return setOffloads(receiver.name, on, how.offloads...) }); err != nil {
 			return err
 		}
 
