@@ -124,7 +124,10 @@ func TestMirroring(t *testing.T) {
 		for _, port := range []string{"82", "80", "81"} {
 			say(port, when+" "+port)
 		}
+		// Copies can overtake each other on different processors, so wait for every one.
 		far.await(t, 5, when+" 81", 2) // both directions
+		far.await(t, 5, when+" 80", 1)
+		far.await(t, 5, when+" 82", 1)
 		near.await(t, 5, when+" 80", 1)
 		// The first session takes the request to port 80, so the second gets only the reply. It rejects the request to 82.
 		if got := [...]int{near.count(5, when+" 81"), near.count(5, when+" 82"), far.count(5, when+" 80"), far.count(5, when+" 82")}; got != [...]int{0, 0, 1, 1} {
