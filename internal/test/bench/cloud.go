@@ -74,6 +74,9 @@ func withCloud(ctx context.Context, fn func(*cloud) error, settings ...string) e
 		}
 		err := c.up()
 		if err == nil {
+			err = c.process.HostsReady(time.Minute)
+		}
+		if err == nil {
 			err = fn(c)
 		}
 		return errors.Join(err, c.down())
