@@ -110,7 +110,7 @@ var groups = []group{
 	{
 		name: testkit.GroupSites, about: "two clouds with NAT between them: copies, recovery, VPN connections and DNS",
 		typical: 4 * time.Minute,
-		prepare: []string{install + "long-network"},
+		prepare: append([]string{install + "long-network"}, prepareBrowser...),
 	},
 	{
 		name: testkit.GroupStacks, about: "CloudFormation: a fault in every step, the CDK, and guests that signal",
