@@ -14,6 +14,8 @@ var figures = []figure{
 	{"30 launches at once", "30 such launches at once, until the last runs", "`virsh` in parallel", "s", false},
 	{"first launch into a new VPC", "The first launch into a VPC", "A VPC that is in use", "s", false},
 	{"RunInstances to SSH banner", "Launching Debian, until SSH answers", "QEMU", "s", false},
+	{"first boot of Debian", "Instructions in the first boot of Mica's Debian image", "The untuned image", "billion", false},
+	{"fast launch to SSH banner", "Fast launch of that image, until SSH answers", "A boot of the untuned image", "s", false},
 	{"live migration pause", "Pause of an idle 256 MiB guest in a live migration", "", "s", true},
 
 	{"storage: a guest's 4 KiB random I/O / raw", "Random 4 KiB I/O", "QEMU with the volume's rate limits", "runs/s", false},
