@@ -13,6 +13,7 @@ import (
 	"regexp"
 	"runtime"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/micacloud/mica/hostagent/hypervisor/accel"
@@ -66,7 +67,10 @@ var peers = [][]string{
 	{"etcd", "etcd", "--version"}, {"restic", "restic", "version"}, {"SeaweedFS", "weed", "version"},
 }
 
-// describeRun fails if the checkout differs from its commit, or if a program is missing.
+// oldestRestic is the minor version from which restic is a fair baseline. Debian 12's restic restores much more slowly.
+const oldestRestic = 18
+
+// describeRun fails if the checkout differs from its commit, or if a program is missing or too old.
 func describeRun(ctx context.Context) (p publishedRun, err error) {
 	find := func(pattern string, args ...string) string {
 		out, failed := exec.CommandContext(ctx, args[0], args[1:]...).Output()
@@ -90,6 +94,9 @@ func describeRun(ctx context.Context) (p publishedRun, err error) {
 	p.Machine = fmt.Sprintf("%d CPUs (%s) and %s GiB of memory", runtime.NumCPU(), processor, find(`(\d+)`, "free", "-g"))
 	for _, peer := range peers {
 		p.Programs = append(p.Programs, peer[0]+" "+find(`(\d+\.[\d.]*\d)`, peer[1:]...))
+	}
+	if minor, _ := strconv.Atoi(find(`restic 0\.(\d+)`, "restic", "version")); minor > 0 && minor < oldestRestic {
+		return p, fmt.Errorf("restic 0.%d is slower than the published baseline; put 0.%d or later on the PATH", minor, oldestRestic)
 	}
 	if err == nil {
 		p.Accel, err = acceleration()
