@@ -111,6 +111,9 @@ func vpnTables(i Interface, allowed []netip.Prefix) []Table {
 				"-m conntrack --ctstate INVALID -j DROP",
 				fmt.Sprintf("-d %s -j DROP", linkLocal),
 				fmt.Sprintf("-d %s -i %s -j DROP", clients, VPNDevice),
+				// Reset a TCP connection that was revoked, or that began on another host. Otherwise the client's
+				// retransmissions would revive it as soon as a rule allows its destination again.
+				fmt.Sprintf("-s %s -i %s %s -m conntrack --ctstate NEW -j REJECT --reject-with tcp-reset", clients, VPNDevice, matchMidstream),
 				fmt.Sprintf("-s %s -i %s -o eth0 -j %s", clients, VPNDevice, chainAuthorized),
 				fmt.Sprintf("-i eth0 -o %s -m conntrack --ctstate RELATED,ESTABLISHED -j %s", VPNDevice, chainAuthorized),
 			}},
@@ -118,6 +121,7 @@ func vpnTables(i Interface, allowed []netip.Prefix) []Table {
 				fmt.Sprintf("-o gw -p %s -m %[1]s --sport %d -m conntrack --ctdir REPLY -j ACCEPT", protocol, v.Port),
 				// ICMP errors, which tell a client that its packet was too big.
 				fmt.Sprintf("-o %s -p icmp -m conntrack --ctstate RELATED -j ACCEPT", VPNDevice),
+				fmt.Sprintf("-o %s %s -j ACCEPT", VPNDevice, matchReset),
 			}},
 			authorized,
 		}},
