@@ -96,7 +96,7 @@ func describeRun(ctx context.Context) (p publishedRun, err error) {
 		p.Programs = append(p.Programs, peer[0]+" "+find(`(\d+\.[\d.]*\d)`, peer[1:]...))
 	}
 	if minor, _ := strconv.Atoi(find(`restic 0\.(\d+)`, "restic", "version")); minor > 0 && minor < oldestRestic {
-		return p, fmt.Errorf("restic 0.%d is slower than the published baseline; put 0.%d or later on the PATH", minor, oldestRestic)
+		return p, fmt.Errorf("restic 0.%d is too slow to be a fair baseline; put 0.%d or later on the PATH", minor, oldestRestic)
 	}
 	if err == nil {
 		p.Accel, err = acceleration()
