@@ -121,6 +121,7 @@ func vpnTables(i Interface, allowed []netip.Prefix) []Table {
 				fmt.Sprintf("-o gw -p %s -m %[1]s --sport %d -m conntrack --ctdir REPLY -j ACCEPT", protocol, v.Port),
 				// ICMP errors, which tell a client that its packet was too big.
 				fmt.Sprintf("-o %s -p icmp -m conntrack --ctstate RELATED -j ACCEPT", VPNDevice),
+				// The resets that FORWARD's rule sends.
 				fmt.Sprintf("-o %s %s -j ACCEPT", VPNDevice, matchReset),
 			}},
 			authorized,
