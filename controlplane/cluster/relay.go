@@ -49,12 +49,18 @@ func (c *Cluster) OnLeader(prefix string, h http.Handler) http.Handler {
 func (c *Cluster) Operator(h http.Handler, local func(*http.Request) bool) http.Handler {
 	c.mux.Handle(PathOperator+"/", serversOnly(http.StripPrefix(PathOperator, c.onLeader(h.ServeHTTP)).ServeHTTP))
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if c.Leads() || local(r) {
+		if local(r) || (c.Leads() && isUpload(r)) {
 			h.ServeHTTP(w, r)
 			return
 		}
 		c.toLeader(w, r, PathOperator, h)
 	})
+}
+
+// isUpload reports whether a request's body cannot be kept for a retry. A handler may refuse such a request before the
+// client sends the body.
+func isUpload(r *http.Request) bool {
+	return r.ContentLength < 0 || r.ContentLength >= keptBody || r.Header.Get("Expect") != ""
 }
 
 // toLeader serves a request on the leader. If this server is the leader, it calls here. Otherwise it relays the
@@ -63,8 +69,7 @@ func (c *Cluster) Operator(h http.Handler, local func(*http.Request) bool) http.
 func (c *Cluster) toLeader(w http.ResponseWriter, r *http.Request, prefix string, here http.Handler) {
 	n := c.node.Load()
 	if r.Header.Get(relayed) != "" {
-		if n.Leader() {
-			here.ServeHTTP(w, r)
+		if n.Leader() && serveAsLeader(w, r, here) {
 			return
 		}
 		w.Header().Set(outcome, outcomeNotLeader)
@@ -87,8 +92,7 @@ func (c *Cluster) toLeader(w http.ResponseWriter, r *http.Request, prefix string
 			return
 		}
 		leader := n.LeaderServer()
-		if n.Leader() {
-			here.ServeHTTP(w, r)
+		if n.Leader() && serveAsLeader(w, r, here) {
 			return
 		}
 		again, lost := true, errNoLeader // the leader was lost a moment ago

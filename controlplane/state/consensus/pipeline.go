@@ -53,7 +53,9 @@ type batch struct {
 
 // Update implements store.DB. It works only on the leader.
 func (n *Node) Update(ctx context.Context, m store.Meta, fn func(*store.Tx) error) error {
-	return store.RunUpdate(fn, func(fn func(*store.Tx) error) error { return n.update(ctx, m, fn) })
+	err := store.RunUpdate(fn, func(fn func(*store.Tx) error) error { return n.update(ctx, m, fn) })
+	noteOutcome(ctx, err)
+	return err
 }
 
 func (n *Node) update(ctx context.Context, m store.Meta, fn func(*store.Tx) error) error {

@@ -15,7 +15,7 @@ func (n *Node) ReadIndex(ctx context.Context) (int64, error) {
 	if n.leads.Load() && n.soleVoter() {
 		return n.replica.Version().Rev, nil
 	}
-	err := n.Update(ctx, store.Meta{}, func(*store.Tx) error { return nil })
+	err := n.update(ctx, store.Meta{}, func(*store.Tx) error { return nil })
 	if errors.Is(err, store.ErrUnknownOutcome) {
 		err = errors.Join(store.ErrNotLeader, ctx.Err()) // a read changes nothing, so it can be retried
 	}

@@ -243,12 +243,17 @@ func (c *Cluster) live() *Process {
 	return nil
 }
 
+// Operator returns a client of the server's socket.
+func (p *Process) Operator() *operator.Client {
+	return &operator.Client{Socket: filepath.Join(p.c.dir, p.Name, "run", "mica.sock"), Advice: error.Error}
+}
+
 // Overview returns a server's view of the cluster, or nil if it knows no leader. It uses the socket, which is cheap
 // enough for polling.
 func (p *Process) Overview() *cluster.Overview {
 	ctx, cancel := context.WithTimeout(context.Background(), patience)
 	defer cancel()
-	api := operator.Client{Socket: filepath.Join(p.c.dir, p.Name, "run", "mica.sock"), Advice: error.Error}
+	api := p.Operator()
 	o := new(cluster.Overview)
 	if err := api.Do(ctx, http.MethodGet, "/v1/cluster", nil, o); err != nil || o.Leader == "" {
 		return nil

@@ -1,11 +1,14 @@
 package clustertest
 
 import (
+	"net/http"
 	"strings"
 	"syscall"
 	"testing"
 
+	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/cluster"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -56,4 +59,30 @@ func TestAnOperatorLooksAtTheCluster(t *testing.T) {
 	if !strings.Contains(out, "("+first.ID()+") is 10m0s ahead") {
 		t.Errorf("the doctor does not see it: %s", out)
 	}
+}
+
+// TestAnOperatorsRequestWaitsForAnElection asks a leader that has lost its followers, but has not noticed yet.
+func TestAnOperatorsRequestWaitsForAnElection(t *testing.T) {
+	t.Parallel()
+	c := Start(t, 3, 0)
+	leader, _ := c.Leader()
+	signalFollowers := func(signal syscall.Signal) {
+		for _, s := range c.Servers {
+			if s != leader {
+				s.Signal(signal)
+			}
+		}
+	}
+
+	signalFollowers(syscall.SIGSTOP)
+	result := make(chan error, 1)
+	go func() {
+		result <- leader.Operator().Do(t.Context(), http.MethodGet, adminapi.PathReplication, nil, nil)
+	}()
+	testkit.Wait(t, patience, "the leader to step down", func() bool {
+		return strings.Contains(leader.LogTail(1<<20), "failed to contact quorum")
+	})
+	signalFollowers(syscall.SIGCONT)
+
+	require.NoError(t, <-result)
 }
