@@ -90,7 +90,8 @@ func (c *cluster) scaledService(t *testing.T) (group string, addresses []string)
 	}
 	found := ask("DescribeSubnets", "Filter.1.Name default-for-az Filter.1.Value.1 true")
 	subnets := all(found, "subnetId")
-	group = all(ask("elasticloadbalancing:CreateTargetGroup", "Name web Protocol HTTP Port 80 HealthCheckIntervalSeconds 5 HealthyThresholdCount 2 VpcId "+all(found, "vpcId")[0]), "TargetGroupArn")[0]
+	const checks = "HealthCheckPath /id HealthCheckIntervalSeconds 5 HealthyThresholdCount 2"
+	group = all(ask("elasticloadbalancing:CreateTargetGroup", "Name web Protocol HTTP Port 80 "+checks+" VpcId "+all(found, "vpcId")[0]), "TargetGroupArn")[0]
 	ask("elasticloadbalancing:ModifyTargetGroupAttributes", "Attributes.member.1.Key deregistration_delay.timeout_seconds Attributes.member.1.Value 10 TargetGroupArn "+group)
 	arn := all(ask("elasticloadbalancing:CreateLoadBalancer", fmt.Sprint("Name web SecurityGroups.member.1 ", c.group, " Subnets.member.1 ", subnets[0])), "LoadBalancerArn")[0]
 	ask("elasticloadbalancing:CreateListener", "Protocol HTTP Port 80 DefaultActions.member.1.Type forward DefaultActions.member.1.TargetGroupArn "+group+" LoadBalancerArn "+arn)
