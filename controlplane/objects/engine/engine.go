@@ -75,7 +75,8 @@ func Main(in io.Reader, out io.Writer) (err error) {
 		return err
 	}
 	ended := make(chan error, 2)
-	go func() { ended <- http.Serve(l, e) }()
+	web := &http.Server{Handler: e, ConnState: enlargeSendBuffer}
+	go func() { ended <- web.Serve(l) }()
 	go func() {
 		_, err := io.Copy(io.Discard, in)
 		ended <- err
