@@ -75,15 +75,19 @@ func tuneCollector(ctx context.Context, memory int64) {
 		ballast := make([]byte, 32<<20)
 		defer runtime.KeepAlive(ballast)
 
-		live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
+		heap := []metrics.Sample{{Name: "/gc/heap/live:bytes"}, {Name: "/gc/scan/heap:bytes"}}
 		tick := time.NewTicker(250 * time.Millisecond)
 		defer tick.Stop()
-		for was := 0; ; {
-			metrics.Read(live)
-			if percent := garbagePercent(live[0].Value.Uint64()); percent != was {
-				was = percent
+		for lastLive, lastPercent := int64(-1), 0; ; {
+			metrics.Read(heap)
+			live, scanned := int64(heap[0].Value.Uint64()), int64(heap[1].Value.Uint64())
+
+			// The second figure grows with the garbage, so it counts only just after a collection.
+			if percent := garbagePercent(live, scanned, memory); live != lastLive && percent != lastPercent {
+				lastPercent = percent
 				debug.SetGCPercent(percent)
 			}
+			lastLive = live
 			select {
 			case <-ctx.Done():
 				return
@@ -93,9 +97,14 @@ func tuneCollector(ctx context.Context, memory int64) {
 	}()
 }
 
-// garbagePercent returns GOGC for a heap's live bytes. A small cloud allocates much more than it keeps, so collecting rarely
-// saves processor time for a few megabytes. A large heap is mostly stored rows, which the collector need not scan.
-func garbagePercent(live uint64) int {
-	const garbage = 160 << 20
-	return int(min(max(100*garbage/max(live, 1), 75), 200)) / 25 * 25
+// garbagePercent returns GOGC for a heap. A small cloud allocates much more than it keeps, so collecting rarely saves
+// processor time for a few megabytes. In a large heap, a collection costs in proportion to the scanned bytes, which leave
+// out the stored rows. The garbage may grow with those, up to an eighth of the server's memory.
+func garbagePercent(live, scanned, memory int64) int {
+	const small = 160 << 20
+	if live <= small {
+		return int(min(100*small/max(live, 1), 200)) / 25 * 25
+	}
+	garbage := max(small, min(4*min(scanned, live), memory/8))
+	return int(max(100*garbage/live, 75)) / 25 * 25
 }

@@ -33,3 +33,22 @@ func TestMemoryLimit(t *testing.T) {
 		}
 	}
 }
+
+func TestGarbagePercent(t *testing.T) {
+	const MiB = 1 << 20
+	for name, c := range map[string]struct {
+		live, scanned, memory int64
+		want                  int
+	}{
+		"a new cloud":                 {40 * MiB, 10 * MiB, 16384 * MiB, 200},
+		"a small cloud":               {128 * MiB, 100 * MiB, 16384 * MiB, 125},
+		"mostly stored rows":          {1500 * MiB, 50 * MiB, 16384 * MiB, 75},
+		"the leader of many hosts":    {500 * MiB, 400 * MiB, 16384 * MiB, 300},
+		"the same with little memory": {500 * MiB, 400 * MiB, 2048 * MiB, 75},
+		"unknown memory":              {500 * MiB, 400 * MiB, 0, 75},
+	} {
+		if got := garbagePercent(c.live, c.scanned, c.memory); got != c.want {
+			t.Errorf("%s: GOGC is %d, want %d", name, got, c.want)
+		}
+	}
+}
