@@ -62,7 +62,7 @@ func compareTransfers(write, load workload, ours, baseline transfer) (float64, f
 			return 0, 0, err
 		}
 	}
-	a, b, err := turns(5, round(ours), round(baseline))
+	a, b, err := turns(15, round(ours), round(baseline))
 	return units / a, units / b, err
 }
 

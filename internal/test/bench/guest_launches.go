@@ -30,6 +30,9 @@ func withHostInUse(ctx context.Context, fn func(hostInUse) error, settings ...st
 	}, settings...)
 }
 
+// cleanupPause lets the host delete a terminated guest's tap, which would otherwise delay the next round of either side.
+const cleanupPause = 200 * time.Millisecond
+
 // launch times one request for some guests until all of them run, and then terminates them.
 func (h hostInUse) launch(ctx context.Context, count int, params ...string) (time.Duration, error) {
 	var out struct {
@@ -49,7 +52,9 @@ func (h hostInUse) launch(ctx context.Context, count int, params ...string) (tim
 	for _, i := range out.Instances {
 		err = errors.Join(err, h.call(ctx, nil, "TerminateInstances", "InstanceId.1", i.ID, "SkipOsShutdown", "true"))
 	}
-	return took, errors.Join(err, awaitAll("terminated"))
+	err = errors.Join(err, awaitAll("terminated"))
+	time.Sleep(time.Duration(count) * cleanupPause)
+	return took, err
 }
 
 // againstVirsh launches tiny guests through Mica. By turns, virsh defines and starts as many plain domains.
@@ -64,7 +69,7 @@ func againstVirsh(ctx context.Context, count, rounds int, settings ...string) (o
 }
 
 func domainRunning(ctx context.Context, _ bool) (float64, float64, error) {
-	return againstVirsh(ctx, 1, 12)
+	return againstVirsh(ctx, 1, 24)
 }
 
 func manyAtOnce(ctx context.Context, _ bool) (float64, float64, error) {

@@ -76,7 +76,7 @@ func sshBanner(ctx context.Context, _ bool) (ours, baseline float64, err error) 
 			return err
 		}
 		plain := plainGuest{image: "debian", memoryMiB: 2048, diskGiB: 2}
-		ours, baseline, err = turns(2,
+		ours, baseline, err = turns(4,
 			func() (time.Duration, error) {
 				began := time.Now()
 				i, err := c.run(ctx, "ImageId", ami, "InstanceType", "t3.small", "SecurityGroupId.1", group)

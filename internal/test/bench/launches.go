@@ -72,7 +72,7 @@ func (f *launchRates) measure(ctx context.Context, dir string, quick bool) (err 
 			return err
 		}
 	}
-	span, rounds := pick(quick, 200*time.Millisecond, 5*time.Second), pick(quick, 1, 4)
+	span, rounds := pick(quick, 200*time.Millisecond, 5*time.Second), pick(quick, 1, 8)
 	for _, m := range []struct {
 		clients int
 		into    *[2]float64

@@ -13,19 +13,26 @@ import (
 const shellData = "#!/bin/sh\nnc -ll -p 2323 -e /bin/sh &\nnc -ll -p 2324 -e /bin/sh -c 'cat > /bin/guestload; chmod +x /bin/guestload' &\n"
 
 // shellGuest launches a tiny guest with that user data.
-func (c *cloud) shellGuest(ctx context.Context, params ...string) (snapshotGuest, error) {
+func (c *cloud) shellGuest(ctx context.Context) (snapshotGuest, error) {
 	ami, err := c.importGuest(ctx, "tiny")
 	if err != nil {
 		return snapshotGuest{}, err
 	}
-	i, err := c.run(ctx, append(params, "ImageId", ami, "InstanceType", "t3.nano", "UserData", base64.StdEncoding.EncodeToString([]byte(shellData)))...)
-	if err == nil {
-		i, err = c.await(ctx, i.ID, "running")
-	}
+	i, err := c.launchShell(ctx, ami)
 	if err == nil {
 		err = c.openShellPorts(ctx)
 	}
 	return snapshotGuest{c, i}, err
+}
+
+// launchShell launches an image with shellData, and waits until the instance runs.
+func (c *cloud) launchShell(ctx context.Context, ami string, params ...string) (instance, error) {
+	userData := base64.StdEncoding.EncodeToString([]byte(shellData))
+	i, err := c.run(ctx, append(params, "ImageId", ami, "InstanceType", "t3.nano", "UserData", userData)...)
+	if err != nil {
+		return i, err
+	}
+	return c.await(ctx, i.ID, "running")
 }
 
 // openShellPorts opens the ports of shellData in the default security group.

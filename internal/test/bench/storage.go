@@ -2,77 +2,13 @@ package main
 
 import (
 	"context"
-	"encoding/xml"
 	"errors"
-	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"time"
 
 	"github.com/micacloud/mica/imagestore"
 )
-
-// guestIO compares the disk of Mica's guest with that of a plain QEMU, with or without the volume's rate limits.
-func guestIO(pattern string, limited bool) func(context.Context, bool) (float64, float64, error) {
-	return func(ctx context.Context, _ bool) (ours, baseline float64, err error) {
-		err = withCloud(ctx, func(c *cloud) error {
-			const root = "BlockDeviceMapping.1."
-			g, err := c.shellGuest(ctx, root+"DeviceName", "/dev/xvda", root+"Ebs.VolumeType", "io2", root+"Ebs.VolumeSize", "64", root+"Ebs.Iops", "64000")
-			if err != nil {
-				return err
-			}
-			plain := plainGuest{image: "tiny", memoryMiB: 512, diskGiB: 64, userData: shellData}
-			if limited {
-				plain.diskOptions, err = diskLimits(ctx, prefix+"-"+g.ID)
-			}
-			path := filepath.Join(c.dir, "guestload")
-			if err := errors.Join(err, buildGuestLoad(ctx, path)); err != nil {
-				return err
-			}
-			program, err := os.ReadFile(path)
-			if err != nil {
-				return err
-			}
-			side := func(address, pattern string) func() (time.Duration, error) {
-				return func() (time.Duration, error) {
-					out, err := shell(ctx, address, "guestload "+pattern+" /dev/vda")
-					if err != nil {
-						return 0, err
-					}
-					return time.ParseDuration(out)
-				}
-			}
-			_, err = c.rawQEMU(ctx, plain, func(ctx context.Context, raw string) (err error) {
-				for _, address := range []string{g.Public, raw} {
-					if _, err := send(ctx, address+":2324", program); err != nil {
-						return err
-					}
-					if _, err := side(address, "sequential")(); err != nil { // both files have their clusters now
-						return err
-					}
-				}
-				ours, baseline, err = turns(80, side(g.Public, pattern), side(raw, pattern)) // many and short: the speed of emulation drifts
-				return err
-			})
-			return err
-		})
-		return 1 / ours, 1 / baseline, err
-	}
-}
-
-// diskLimits returns the rate limits of a domain's disk as options of -drive.
-func diskLimits(ctx context.Context, domain string) (string, error) {
-	out, err := exec.CommandContext(ctx, "virsh", "-c", "qemu:///system", "dumpxml", domain).Output()
-	var d struct {
-		Bytes int `xml:"devices>disk>iotune>total_bytes_sec"`
-		IOPS  int `xml:"devices>disk>iotune>total_iops_sec"`
-		Size  int `xml:"devices>disk>iotune>size_iops_sec"`
-	}
-	err = errors.Join(err, xml.Unmarshal(out, &d))
-	fmt.Fprintf(os.Stderr, "  limits of both disks: %+v\n", d)
-	return fmt.Sprintf(",throttling.bps-total=%d,throttling.iops-total=%d,throttling.iops-size=%d", d.Bytes, d.IOPS, d.Size), err
-}
 
 // importTime imports Debian as a VMDK and, by turns, converts and hashes the same file by hand.
 func importTime(ctx context.Context, _ bool) (ours, baseline float64, err error) {
