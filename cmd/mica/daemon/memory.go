@@ -82,7 +82,7 @@ func tuneCollector(ctx context.Context, memory int64) {
 			metrics.Read(heap)
 			live, scanned := int64(heap[0].Value.Uint64()), int64(heap[1].Value.Uint64())
 
-			// The second figure grows with the garbage, so it counts only just after a collection.
+			// scanned grows with the garbage, so use it only just after a collection, which changes live.
 			if percent := garbagePercent(live, scanned, memory); live != lastLive && percent != lastPercent {
 				lastPercent = percent
 				debug.SetGCPercent(percent)
