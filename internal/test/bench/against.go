@@ -22,18 +22,27 @@ import (
 // A version measures the benchmarks whose names match a pattern.
 type version func(ctx context.Context, only string) ([]result, error)
 
-// buildOld builds a commit's benchmark program as that commit's Makefile would. It prints the GOFLAGS for the program's own builds.
+// buildOld builds a commit's mica and benchmark program as that commit's Makefile would. It prints the GOFLAGS for the program's own builds.
 const buildOld = `git archive -o "$2/source.tar" "$1"
 cd "$2" && tar -xf source.tar
 for flags in deploy/go-flags.sh deploy/dev/go-flags.sh; do if [ -x $flags ]; then GOFLAGS=$($flags); export GOFLAGS; fi; done
 # Only the browser's driver uses this module. Its older versions do not compile with Go 1.27.
 if grep -q 'go-json-experiment/json v0' go.mod; then go get github.com/go-json-experiment/json@v1.27.2; fi
 if [ -d internal/bench ]; then go build -o bench ./internal/bench; else go build -o bench ./internal/test/bench; fi
+CGO_ENABLED=0 go build -ldflags=-w -o mica ./cmd/mica
 printf %s "${GOFLAGS:-}"`
 
 // against compares the benchmarks with a commit's. Both programs get the flags.
 func against(ctx context.Context, commit string, chosen []bench, rounds int, flags []string) error {
 	self, err := os.Executable()
+	if err != nil {
+		return err
+	}
+	mica, err := harness.Shared()
+	if err != nil {
+		return err
+	}
+	cache, err := harness.CacheDir()
 	if err != nil {
 		return err
 	}
@@ -46,9 +55,12 @@ func against(ctx context.Context, commit string, chosen []bench, rounds int, fla
 			return fmt.Errorf("build the benchmarks of %s: %w", commit, err)
 		}
 
-		old := program(filepath.Join(dir, "bench"), dir, flags, "GOFLAGS="+string(goFlags), harness.BinaryVariable+"=")
-		changes, err := alternate(ctx, chosen, rounds, program(self, "", flags), old)
-		printChanges(os.Stdout, commit, changes)
+		// With one cache, the versions would rebuild each other's test guests at every turn.
+		old := program(filepath.Join(dir, "bench"), dir, flags, "GOFLAGS="+string(goFlags),
+			harness.BinaryVariable+"="+filepath.Join(dir, "mica"), "MICA_CACHE="+filepath.Join(cache, "against"))
+		now := program(self, "", flags, harness.BinaryVariable+"="+mica)
+		changes, err := alternate(ctx, os.Stdout, chosen, rounds, now, old)
+		printSummary(os.Stdout, commit, changes)
 		return err
 	})
 }
@@ -97,36 +109,80 @@ func families(all []bench) (groups [][]*change) {
 	return groups
 }
 
-// alternate runs each family in the order now, old, old, now, and so on. It continues after a failure.
-func alternate(ctx context.Context, chosen []bench, rounds int, now, old version) (all []*change, failed error) {
+// alternate compares the versions, and prints each family's results when it has them. It continues after a failure.
+func alternate(ctx context.Context, w io.Writer, chosen []bench, rounds int, now, old version) (all []*change, failed error) {
 	for _, family := range families(chosen) {
-		var patterns []string
-		for _, c := range family {
-			patterns = append(patterns, c.namePattern())
+		if ctx.Err() != nil {
+			break
 		}
-
-		for turn := 0; turn < 2*rounds && ctx.Err() == nil; turn++ {
-			isOld := turn%4 == 1 || turn%4 == 2
-			results, err := pick(isOld, old, now)(ctx, strings.Join(patterns, "|"))
-			failed = errors.Join(failed, err)
-			for n, c := range family {
-				name, values := regexp.MustCompile(patterns[n]), pick(isOld, &c.old, &c.now)
-				if at := slices.IndexFunc(results, func(r result) bool { return name.MatchString(r.Name) }); at >= 0 {
-					*values = append(*values, results[at].Ours)
-				}
-			}
+		failed = errors.Join(failed, compareFamily(ctx, family, rounds, now, old))
+		for _, c := range family {
+			c.print(w)
 		}
 		all = append(all, family...)
 	}
 	return all, errors.Join(failed, ctx.Err())
 }
 
-// verdict calls a benchmark worse or better only if the medians differ by a tenth, and the two versions' rounds do not overlap.
-func (c *change) verdict() string {
+// compareFamily runs the versions in the order old, now, now, old, and so on. One run of everything takes hours, so it
+// repeats only the benchmarks that look worse.
+func compareFamily(ctx context.Context, family []*change, rounds int, now, old version) error {
+	oldValues := func(c *change) *[]float64 { return &c.old }
+	newValues := func(c *change) *[]float64 { return &c.now }
+
+	failed := old.measure(ctx, family, oldValues)
+	open := slices.DeleteFunc(slices.Clone(family), func(c *change) bool { return len(c.old) == 0 })
+	failed = errors.Join(failed, now.measure(ctx, open, newValues))
+
+	for round := 1; round < rounds; round++ {
+		open = slices.DeleteFunc(open, func(c *change) bool { return !c.looksWorse() })
+		if round%2 == 1 {
+			failed = errors.Join(failed, now.measure(ctx, open, newValues), old.measure(ctx, open, oldValues))
+		} else {
+			failed = errors.Join(failed, old.measure(ctx, open, oldValues), now.measure(ctx, open, newValues))
+		}
+	}
+	return failed
+}
+
+// measure runs the benchmarks once, and adds Mica's value to the values of each.
+func (v version) measure(ctx context.Context, changes []*change, values func(*change) *[]float64) error {
+	if len(changes) == 0 || ctx.Err() != nil {
+		return nil
+	}
+	var patterns []string
+	for _, c := range changes {
+		patterns = append(patterns, c.namePattern())
+	}
+
+	results, err := v(ctx, strings.Join(patterns, "|"))
+	for n, c := range changes {
+		name := regexp.MustCompile(patterns[n])
+		if at := slices.IndexFunc(results, func(r result) bool { return name.MatchString(r.Name) }); at >= 0 {
+			*values(c) = append(*values(c), results[at].Ours)
+		}
+	}
+	return err
+}
+
+// looksWorse reports whether further rounds could make the verdict "worse". It needs only half of the verdict's difference.
+func (c *change) looksWorse() bool {
+	return c.compared() && c.verdict(1.05) == "worse"
+}
+
+func (c *change) compared() bool {
+	return len(c.now) > 0 && len(c.old) > 0
+}
+
+// noticeable is the ratio from which a difference is reported.
+const noticeable = 1.1
+
+// verdict calls a benchmark worse or better only if the medians differ by a factor, and the two versions' rounds do not overlap.
+func (c *change) verdict(factor float64) string {
 	ratio := middle(c.now) / middle(c.old)
 	rose, fell := slices.Min(c.now) > slices.Max(c.old), slices.Max(c.now) < slices.Min(c.old)
 	switch {
-	case 1/1.1 < ratio && ratio < 1.1:
+	case 1/factor < ratio && ratio < factor:
 		return "same"
 	case !rose && !fell:
 		return "unclear"
@@ -136,17 +192,23 @@ func (c *change) verdict() string {
 	return "better"
 }
 
-func printChanges(w io.Writer, commit string, changes []*change) {
+func (c *change) print(w io.Writer) {
+	if !c.compared() {
+		fmt.Fprintf(w, "%-8s%s\n        not measured in both versions\n", "skipped", c.name)
+		return
+	}
+	fmt.Fprintf(w, "%-8s%s\n        %.3g times the older value: %.4g against %.4g\n", c.verdict(noticeable), c.name, middle(c.now)/middle(c.old), c.now, c.old)
+}
+
+func printSummary(w io.Writer, commit string, changes []*change) {
 	var worse []string
 	compared := 0
 	for _, c := range changes {
-		if len(c.now) == 0 || len(c.old) == 0 {
-			fmt.Fprintf(w, "%-8s%s\n        not measured in both versions\n", "skipped", c.name)
+		if !c.compared() {
 			continue
 		}
-		fmt.Fprintf(w, "%-8s%s\n        %.3g times the value of %s: %.4g against %.4g\n", c.verdict(), c.name, middle(c.now)/middle(c.old), commit, c.now, c.old)
 		compared++
-		if c.verdict() == "worse" {
+		if c.verdict(noticeable) == "worse" {
 			worse = append(worse, "  "+c.name+"\n")
 		}
 	}

@@ -70,7 +70,7 @@ func main() {
 	flag.Int64Var(&backupMiB, "backup-mib", backupMiB, "`MiB` of files in the volume of \"backup\"")
 	flag.IntVar(&backupRounds, "backup-rounds", backupRounds, "`rounds` of \"backup\"")
 	commit := flag.String("against", "", "run this `commit`'s benchmarks and ours alternately, and name what became slower")
-	rounds := flag.Int("rounds", 3, "`runs` of each version for -against")
+	rounds := flag.Int("rounds", 3, "`runs` of each version for -against, if a benchmark looks worse")
 	bucket := flag.String("serve-bucket", "", "internal: serve the bucket of \"backup\" from this `folder`")
 	job := flag.String("memory-job", "", "internal: run this `job`, and print the peak memory")
 	publishing := flag.Bool("publish", false, "measure the figures of the manual and the README, and rewrite their tables")
