@@ -96,11 +96,28 @@ func (b bench) namePattern() string {
 	return "^" + regexp.QuoteMeta(subject) + `( \([^)]*\))?( / (one core|[\d,]+( (s|ms|kB|KiB|MiB))?))?$`
 }
 
-// families groups the benchmarks by the text before a colon, because such benchmarks often share one measurement.
+// sharing matches the benchmarks that share a measurement although their names do not show it.
+var sharing = []*regexp.Regexp{
+	regexp.MustCompile(`of 1,000,000|^live heap of an instance`),
+	regexp.MustCompile(`^launches by \d+ client`),
+}
+
+// family is the same for benchmarks that may share one measurement. It is usually the text before a colon.
+func (b bench) family() string {
+	for _, names := range sharing {
+		if names.MatchString(b.name) {
+			return names.String()
+		}
+	}
+	family, _, _ := strings.Cut(b.name, ":")
+	return family
+}
+
+// families groups the benchmarks, so that one process measures each family.
 func families(all []bench) (groups [][]*change) {
 	index := map[string]int{}
 	for _, b := range all {
-		family, _, _ := strings.Cut(b.name, ":")
+		family := b.family()
 		if _, known := index[family]; !known {
 			index[family], groups = len(groups), append(groups, nil)
 		}
