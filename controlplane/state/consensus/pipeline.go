@@ -202,7 +202,12 @@ func (l *line) exec(c *call) {
 	}
 	c.taken = true
 	defer l.timed(c.meta, time.Now())
-	wrote, err := l.work.Exec(l.replica.View().Now(), c.meta, c.fn)
+	// Reading the clock takes its lock, and all updates wait for this goroutine.
+	var now time.Time
+	if !l.work.HasTime() {
+		now = l.replica.View().Now()
+	}
+	wrote, err := l.work.Exec(now, c.meta, c.fn)
 	c.err = err
 	if wrote {
 		l.calls = append(l.calls, c)

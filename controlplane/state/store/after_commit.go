@@ -1,6 +1,9 @@
 package store
 
-import "errors"
+import (
+	"errors"
+	"sync/atomic"
+)
 
 // AfterCommit has fn called when the transaction has been committed, on the goroutine of the update's caller. If the outcome
 // of the update is unknown, fn is called with ErrUnknownOutcome. RollBack discards fn together with the writes.
@@ -15,28 +18,25 @@ func (tx *Tx) IsRehearsal() bool { return tx.rehearsal }
 // RunUpdate is for implementations of DB. It passes fn to update, and then calls the functions of AfterCommit.
 func RunUpdate(fn func(*Tx) error, update func(func(*Tx) error) error) error {
 	// After an unknown outcome, the writer may still be inside fn, so a plain variable would be a data race.
-	ran := make(chan []func(error), 1)
+	var ran atomic.Pointer[[]func(error)]
 	err := update(func(tx *Tx) error {
-		select {
-		case <-ran: // an earlier run had no effect
-		default:
-		}
+		ran.Store(nil) // an earlier run had no effect
 		if err := fn(tx); err != nil {
 			return err
 		}
-		ran <- tx.after
+		if len(tx.after) > 0 {
+			ran.Store(new(tx.after))
+		}
 		return nil
 	})
 	if err != nil && !errors.Is(err, ErrUnknownOutcome) {
 		return err
 	}
 
-	select {
-	case after := <-ran:
-		for _, call := range after {
+	if after := ran.Load(); after != nil {
+		for _, call := range *after {
 			call(err)
 		}
-	default:
 	}
 	return err
 }

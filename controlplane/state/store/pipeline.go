@@ -40,6 +40,9 @@ func (l *Line) Sets() int { return l.sets }
 // Size returns the size in bytes of the change sets in the current batch.
 func (l *Line) Size() int { return l.body.Len() }
 
+// HasTime reports whether the current batch has its time already, so that Exec ignores the time that it is given.
+func (l *Line) HasTime() bool { return l.open }
+
 // Exec runs fn on the working state, and adds its change set to the current batch. If fn returns an error, panics,
 // writes nothing, writes too much or writes a value that cannot be encoded, it has no effect and wrote is false. All
 // updates in a batch have the same time: the first now, unless the state already has a later time.
