@@ -1,5 +1,5 @@
 import { render, type VNode } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useLayoutEffect, useState } from "preact/hooks";
 import "@xterm/xterm/css/xterm.css";
 import "uplot/dist/uPlot.min.css";
 import "./tokens.css";
@@ -21,7 +21,7 @@ import { afterOverview } from "./data/overview.ts";
 import "./data/theme.ts";
 import type { Session } from "./data/types.gen.ts";
 import { endVisit } from "./data/visit.ts";
-import { Router, publicPage } from "./frame/router.tsx";
+import { Router, preloadPage, publicPage } from "./frame/router.tsx";
 import { OpenForm } from "./parts/form-dialog.tsx";
 import { Dialog } from "./parts/parts.tsx";
 import { go } from "./parts/route.ts";
@@ -39,7 +39,8 @@ function Console(): VNode | null {
     // The most used pages are prefetched after the first view, so that they open immediately.
     void cloud.begin(s, ready).then(() => Promise.all([import("./pages/instances.tsx"), import("./pages/instance.tsx"), import("./pages/launch.tsx"), import("./pages/volume-list.tsx")])).catch(() => {});
   };
-  useEffect(() => {
+  // An ordinary effect would ask for the session only after the first frame.
+  useLayoutEffect(() => {
     onSessionEnd(() => (cloud.session?.visit === undefined ? setEnded(cloud.session !== null) : endVisit(cloud.session.visit)));
     const code = location.hash.match(/^#code=([\w-]+)$/)?.[1]; // of a link that `mica console-login` printed
     const vouched = comeBack(location.hash);
@@ -56,5 +57,6 @@ function Console(): VNode | null {
   );
 }
 
+preloadPage();
 const root = document.getElementById("console");
 if (root !== null) render(publicPage() ?? <Console />, root);

@@ -30,6 +30,12 @@ export function Router({ session }: { session: Session }): VNode {
   );
 }
 
+/** Starts to load the page of the current address, so that it need not wait for the session. `Later` handles a failure. */
+export function preloadPage(): void {
+  const { view } = routeOf(pages, new URL(location.href)).page;
+  if (view !== "Home") view().catch(() => {});
+}
+
 /** Returns the page of the current address if that page needs no session. */
 export function publicPage(): VNode | null {
   const route = routeOf(pages, new URL(location.href));

@@ -33,7 +33,13 @@ export function Rows<R>({ rows, head, line }: Props<R>): VNode {
       removeEventListener("resize", look);
     };
   }, [height]);
-  const most = Math.ceil(innerHeight / height) + step + 2 * spare;
+
+  // The rows outside the window would double the time until the first frame, so they follow it.
+  const [drawn, setDrawn] = useState(false);
+  const hasRows = rows.length > 0;
+  useEffect(() => setDrawn(hasRows), [hasRows]);
+
+  const most = Math.ceil(innerHeight / height) + (drawn ? step + 2 * spare : 0);
   const from = Math.min(first, Math.max(0, rows.length - most));
   const shown = rows.slice(from, from + most);
   const gap = (n: number): VNode | null => (n > 0 ? <tr aria-hidden="true" style={{ height: `${n * height}px` }} /> : null);
