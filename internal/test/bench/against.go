@@ -182,7 +182,7 @@ func (v version) measure(ctx context.Context, changes []*change, values func(*ch
 	return err
 }
 
-// looksWorse reports whether further rounds could make the verdict "worse". It needs only half of the verdict's difference.
+// looksWorse reports whether a benchmark is worth another round. Its threshold is below noticeable, because single runs are noisy.
 func (c *change) looksWorse() bool {
 	return c.compared() && c.verdict(1.05) == "worse"
 }

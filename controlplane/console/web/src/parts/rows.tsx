@@ -34,7 +34,7 @@ export function Rows<R>({ rows, head, line }: Props<R>): VNode {
     };
   }, [height]);
 
-  // The rows outside the window would double the time until the first frame, so they follow it.
+  // The first frame has only the visible rows, so that it appears sooner.
   const [drawn, setDrawn] = useState(false);
   const hasRows = rows.length > 0;
   useEffect(() => setDrawn(hasRows), [hasRows]);
