@@ -65,6 +65,18 @@ func TestAfterCommitFollowsTheWrites(t *testing.T) {
 		return errors.Join(fn(new(Tx)), fn(new(Tx)), ErrUnknownOutcome)
 	})
 
+	// Only the first run asks for a call, and only the second is committed.
+	first := true
+	require.NoError(t, RunUpdate(func(tx *Tx) error {
+		if first {
+			later(tx, "discarded run")
+		}
+		first = false
+		return nil
+	}, func(fn func(*Tx) error) error {
+		return errors.Join(fn(new(Tx)), fn(new(Tx)))
+	}))
+
 	if want := []string{"kept", "run 2"}; !slices.Equal(called, want) {
 		t.Errorf("called %q, want %q", called, want)
 	}
