@@ -218,7 +218,7 @@ func (c *exchange) mutate(ctx context.Context, authorized store.View, in wire.In
 	var made string
 	err := c.s.db.Update(ctx, meta, func(tx *store.Tx) (err error) {
 		began := time.Now()
-		defer func() { c.s.work.charge(c.who.Account, time.Since(began), c.s.work.share.Writer) }()
+		defer func() { c.s.work.chargeTransaction(c.who.Account, time.Since(began)) }()
 		account := store.Accounts.Get(tx, c.who.Account)
 		if account == nil && store.Accounts.Get(authorized, c.who.Account) != nil { // it was deleted meanwhile
 			return auth.Unknown(c.who.Service)

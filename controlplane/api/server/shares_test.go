@@ -43,6 +43,29 @@ func TestWorkIsSharedOnlyUnderContention(t *testing.T) {
 	})
 }
 
+func TestShortTransactionsAreLimitedOnlyByTheRequestRate(t *testing.T) {
+	for length, wantWait := range map[time.Duration]bool{900 * time.Microsecond: false, 1200 * time.Microsecond: true} {
+		synctest.Test(t, func(t *testing.T) {
+			w := &workShares{share: WorkShare{Writer: 0.025}}
+			var waited time.Duration
+			for range 3000 { // a minute of 50 changes a second
+				w.saw("other", time.Now())
+				w.saw("a", time.Now())
+				began := time.Now()
+				done, err := w.wait(t.Context(), "a")
+				require.NoError(t, err)
+				waited += time.Since(began)
+				w.chargeTransaction("a", length)
+				done()
+				time.Sleep(20 * time.Millisecond)
+			}
+			if (waited > 0) != wantWait {
+				t.Errorf("with transactions of %v, the account waited %v", length, waited)
+			}
+		})
+	}
+}
+
 func TestAnAccountReservesOnlyItsShareOfMemory(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		m := newRequestMemory(1 << 30)

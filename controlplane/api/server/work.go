@@ -19,6 +19,9 @@ const (
 	maxWaiters = 256
 	// turnLength ends a turn whose request is waiting for something else, such as a host.
 	turnLength = 250 * time.Millisecond
+	// freeWriterTime is the part of each request's transaction that is not charged. The request rate already limits it, and
+	// nobody notices so short a wait. Without it, ordinary launches would use up a share on a slow machine.
+	freeWriterTime = 500 * time.Microsecond
 )
 
 // WorkShare is the part of a server that an account may use while other accounts use it too. Zero is no limit.
@@ -132,6 +135,13 @@ func (w *workShares) charge(account string, used time.Duration, share float64) {
 		a.paidUntil = oldest
 	}
 	a.paidUntil = a.paidUntil.Add(time.Duration(float64(used) / share))
+}
+
+// chargeTransaction charges the time that a request has spent in the store's single writer.
+func (w *workShares) chargeTransaction(account string, used time.Duration) {
+	if used > freeWriterTime {
+		w.charge(account, used-freeWriterTime, w.share.Writer)
+	}
 }
 
 // measure charges the processor time that this goroutine uses until it calls stop. Waiting costs nothing. The goroutine
