@@ -82,9 +82,9 @@ bench: guests build ## (root) run the benchmarks against their baselines, and pr
 	@deploy/dev/install-packages.sh bench >&2
 	@$(GO) run ./internal/test/bench -only "$$ONLY" -against "$$AGAINST"
 
-bench-publish: guests build ## (root) measure the figures of the manual and the README in one run, and rewrite their tables
+bench-publish: guests build ## (root) measure a page's figures in one run, and rewrite its tables; PAGE=manual (the default) or developers
 	@deploy/dev/install-packages.sh bench >&2
-	@MICA_TEST_BINARY=$(abspath bin/mica) $(GO) run ./internal/test/bench -publish
+	@MICA_TEST_BINARY=$(abspath bin/mica) $(GO) run ./internal/test/bench -publish -page "$${PAGE:-manual}"
 
 # Each seed runs its own cluster, with faults and calls that are derived from the seed. MICA_SEED=n runs only that seed.
 SEEDS   ?= 1000

@@ -73,7 +73,8 @@ func main() {
 	rounds := flag.Int("rounds", 3, "`runs` of each version for -against, if a benchmark looks worse")
 	bucket := flag.String("serve-bucket", "", "internal: serve the bucket of \"backup\" from this `folder`")
 	job := flag.String("memory-job", "", "internal: run this `job`, and print the peak memory")
-	publishing := flag.Bool("publish", false, "measure the figures of the manual and the README, and rewrite their tables")
+	publishing := flag.Bool("publish", false, "measure the figures of a page in one run, and rewrite its tables")
+	page := flag.String("page", "", "the `page` for -publish: manual (the default), or developers")
 	flag.Parse()
 	if *bucket != "" {
 		fmt.Fprintln(os.Stderr, "bench:", serveBucket(*bucket))
@@ -90,10 +91,12 @@ func main() {
 	case err != nil:
 	case *job != "":
 		err = runMemoryJob(ctx, *job)
-	case *publishing && flag.NFlag() > 1:
-		err = errors.New("-publish takes no other flags, because the manual describes one whole run with the default workloads")
+	case *publishing && flag.NFlag() > pick(*page == "", 1, 2):
+		err = errors.New("-publish takes only -page, because a page describes one whole run with the default workloads")
+	case !*publishing && *page != "":
+		err = errors.New("-page needs -publish")
 	case *publishing:
-		err = publish(ctx)
+		err = publish(ctx, cmp.Or(*page, "manual"))
 	case *commit != "":
 		err = against(ctx, *commit, chosen, *rounds, workloadFlags())
 	default:

@@ -1,6 +1,6 @@
 package main
 
-// This file writes a published run into the manual and the README.
+// This file writes a published run into the manual, the README and the developers' page.
 
 import (
 	"cmp"
@@ -20,14 +20,22 @@ const (
 	tableEnds   = "<!-- End of the generated part. -->\n"
 )
 
-// tables returns the generated part of each file.
-func (p publishedRun) tables() map[string]string {
+// conditions names the run's commit and machine.
+func (p publishedRun) conditions() string {
 	guests := pick(p.Accel == accel.KVM, "Guests used KVM.", "Guests were emulated, without KVM.")
-	conditions := fmt.Sprintf("These figures are from one run of commit %s, on %s.\n%s", p.Commit, p.Machine, guests)
+	return fmt.Sprintf("These figures are from one run of commit %s, on %s.\n%s", p.Commit, p.Machine, guests)
+}
 
-	readme := conditions + "\n\n| Measurement | Mica | Baseline |\n|---|---|---|\n"
-	page := conditions + " The machine had\n" + strings.Join(p.Programs, ", ") + ".\n\n" +
+// heading returns the conditions with the programs' versions, and the head of a full table.
+func (p publishedRun) heading() string {
+	return p.conditions() + " The machine had\n" + strings.Join(p.Programs, ", ") + ".\n\n" +
 		"| Measurement | Mica | Baseline | Ratio | Target |\n|---|---|---|---|---|\n"
+}
+
+// manualTables returns the generated parts of the manual and the README.
+func (p publishedRun) manualTables() map[string]string {
+	readme := p.conditions() + "\n\n| Measurement | Mica | Baseline |\n|---|---|---|\n"
+	page := p.heading()
 	for _, f := range figures {
 		cells := f.cells(p.Results)
 		page += "| " + strings.Join(cells, " | ") + " |\n"
@@ -38,8 +46,20 @@ func (p publishedRun) tables() map[string]string {
 	return map[string]string{"README.md": "\n" + readme + "\n", "docs/reference/benchmarks.md": "\n" + page + "\n"}
 }
 
-func (p publishedRun) writeTables(root string) error {
-	for name, table := range p.tables() {
+// developersTables returns the generated part of the developers' page. Each row has its benchmark's name, which ONLY matches.
+func (p publishedRun) developersTables() map[string]string {
+	page := p.heading()
+	for _, r := range p.Results {
+		page += "| " + strings.Join(figure{label: r.Name}.cellsOf(r), " | ") + " |\n"
+	}
+	for _, name := range p.Missing {
+		page += "| " + name + " | Not measured |  |  |  |\n"
+	}
+	return map[string]string{"docs/development/benchmarks.md": "\n" + page + "\n"}
+}
+
+func writeTables(root string, tables map[string]string) error {
+	for name, table := range tables {
 		path := filepath.Join(root, name)
 		text, err := os.ReadFile(path)
 		if err != nil {
@@ -63,17 +83,22 @@ func (f figure) cells(results []result) []string {
 	if at < 0 {
 		return []string{f.label, "Not measured", f.baseline, "", ""}
 	}
+	return f.cellsOf(results[at])
+}
 
-	r, unit := results[at], pick(f.unit == "/s", "", " ")+f.unit
+func (f figure) cellsOf(r result) []string {
+	unit := pick(f.unit == "/s" || f.unit == "", "", " ") + f.unit
 	var baseline, ratio, target string
 	if r.Unit == "" {
-		baseline, ratio = f.baseline+": "+threeDigits(r.Baseline)+unit, threeDigits(r.Ratio)
+		baseline = pick(f.baseline == "", "", f.baseline+": ") + threeDigits(r.Baseline) + unit
+		ratio = threeDigits(r.Ratio)
 	}
 	if len(r.Range) == 2 {
 		ratio += " (" + threeDigits(r.Range[0]) + " to " + threeDigits(r.Range[1]) + ")"
 	}
 	if r.OK != nil {
-		target = fmt.Sprint(pick(r.Better == "lower", "≤", "≥"), r.Bar, pick(r.Unit == "", "×", unit), pick(*r.OK, "", ", **missed**"))
+		bar := strconv.FormatFloat(r.Bar, 'g', 5, 64)
+		target = pick(r.Better == "lower", "≤", "≥") + bar + pick(r.Unit == "", "×", unit) + pick(*r.OK, "", ", **missed**")
 	}
 	return []string{f.label, threeDigits(r.Ours) + unit, baseline, ratio, target}
 }

@@ -10,22 +10,60 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-func TestTablesShowThePublishedRun(t *testing.T) {
+func TestTablesShowThePublishedRuns(t *testing.T) {
 	const root = "../../.."
-	text, err := os.ReadFile(filepath.Join(root, publishedFile))
-	require.NoError(t, err)
-	var p publishedRun
-	require.NoError(t, json.Unmarshal(text, &p))
-	if os.Getenv("MICA_UPDATE") != "" {
-		require.NoError(t, p.writeTables(root))
-	}
-
-	for name, table := range p.tables() {
-		text, err := os.ReadFile(filepath.Join(root, name))
+	for _, page := range publishedPages {
+		text, err := os.ReadFile(filepath.Join(root, page.record))
 		require.NoError(t, err)
-		if !strings.Contains(string(text), tableBegins+table+tableEnds) {
-			t.Errorf("%s differs from %s: run make docs", name, publishedFile)
+		var p publishedRun
+		require.NoError(t, json.Unmarshal(text, &p))
+		if os.Getenv("MICA_UPDATE") != "" {
+			require.NoError(t, writeTables(root, page.tables(p)))
 		}
+
+		for name, table := range page.tables(p) {
+			text, err := os.ReadFile(filepath.Join(root, name))
+			require.NoError(t, err)
+			if !strings.Contains(string(text), tableBegins+table+tableEnds) {
+				t.Errorf("%s differs from %s: run make docs", name, page.record)
+			}
+		}
+	}
+}
+
+func TestEachBenchmarkIsOnOnePage(t *testing.T) {
+	count := map[string]int{}
+	for name, page := range publishedPages {
+		for _, b := range page.benches() {
+			count[b.name]++
+		}
+		for _, peer := range page.peers {
+			if versionCommands[peer] == nil {
+				t.Errorf("the page %s needs %s, which has no version command", name, peer)
+			}
+		}
+	}
+	for _, b := range benches {
+		if count[b.name] != 1 {
+			t.Errorf("%q is on %d pages", b.name, count[b.name])
+		}
+	}
+}
+
+func TestTheDevelopersPageShowsMissesAndGaps(t *testing.T) {
+	p := publishedRun{
+		Results: []result{
+			bench{name: "change / restore (s)", bar: 1.0 / 15, better: "lower"}.judge(0.05, 0.5),
+			bench{name: "placements (1/s)", bar: 10_000, better: "higher"}.judge(15_712, 0),
+		},
+		Missing: []string{"stacks / OpenTofu (s)"},
+	}
+	want := `| change / restore (s) | 0.0500 | 0.500 | 0.100 | ≤0.066667×, **missed** |
+| placements (1/s) | 15,700 |  |  | ≥10000 |
+| stacks / OpenTofu (s) | Not measured |  |  |  |
+`
+	if got := p.developersTables()["docs/development/benchmarks.md"]; !strings.Contains(got, want) {
+		t.Errorf("got:\n%s\nwant these rows:\n%s", got, want)
 	}
 }
 
