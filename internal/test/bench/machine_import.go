@@ -11,7 +11,6 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"syscall"
 	"time"
 
 	"github.com/micacloud/mica/internal/base/backoff"
@@ -117,12 +116,16 @@ func (r *importRounds) importDisk(ctx context.Context) (time.Duration, error) {
 	c := r.command(ctx, "import", r.disk+".xml", "--json", "--profile", r.profile)
 	c.Stdout, c.Stderr = &out, &said
 	before := r.serverCPU()
-	took, err := timed(c.Run)
+	var peak float64
+	took, err := timed(func() (err error) {
+		peak, err = runForPeak(c)
+		return err
+	})
 	if err != nil {
 		return 0, fmt.Errorf("mica import: %w: %s", err, &said)
 	}
 	r.ourCPU = append(r.ourCPU, c.ProcessState.UserTime()+c.ProcessState.SystemTime()+r.serverCPU()-before)
-	r.client = max(r.client, float64(c.ProcessState.SysUsage().(*syscall.Rusage).Maxrss<<10))
+	r.client = max(r.client, peak)
 
 	if err := r.terminate(ctx, listedID.FindString(out.String())); err != nil {
 		return 0, err

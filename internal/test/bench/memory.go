@@ -8,6 +8,7 @@ import (
 	"os/exec"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/micacloud/mica/internal/test/bench/ec2bench"
 )
@@ -68,6 +69,25 @@ func (j memoryJob) peaks(ctx context.Context, large, small int64) (ofLarge, ofSm
 	j.Size = large
 	ofLarge, err = j.peak(ctx)
 	return ofLarge, ofSmall, err
+}
+
+// runForPeak runs a command, and returns its peak resident memory in bytes, up to its last 20 ms. The peak from wait4 is
+// useless here, because it includes this process's.
+func runForPeak(c *exec.Cmd) (peak float64, err error) {
+	if err := c.Start(); err != nil {
+		return 0, err
+	}
+	ended := make(chan error, 1)
+	go func() { ended <- c.Wait() }()
+
+	for {
+		select {
+		case err := <-ended:
+			return peak, err
+		case <-time.After(20 * time.Millisecond):
+			peak = max(peak, statusBytes(fmt.Sprint("/proc/", c.Process.Pid), "VmHWM"))
+		}
+	}
 }
 
 // statusBytes returns a size from the status file in a process's directory, or 0 if the process has ended.

@@ -97,7 +97,7 @@ func (f figure) cellsOf(r result) []string {
 		ratio += " (" + threeDigits(r.Range[0]) + " to " + threeDigits(r.Range[1]) + ")"
 	}
 	if r.OK != nil {
-		bar := strconv.FormatFloat(r.Bar, 'g', 5, 64)
+		bar := strconv.FormatFloat(math.Round(r.Bar*1e6)/1e6, 'f', -1, 64)
 		target = pick(r.Better == "lower", "≤", "≥") + bar + pick(r.Unit == "", "×", unit) + pick(*r.OK, "", ", **missed**")
 	}
 	return []string{f.label, threeDigits(r.Ours) + unit, baseline, ratio, target}
