@@ -8,12 +8,14 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/internal/test/require"
+	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/netplane/kernel"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
 // TestCrashAfterAnyStep stops Apply after each step of setup and teardown, and has a new process continue.
 func TestCrashAfterAnyStep(t *testing.T) {
+	testkit.Long(t, testkit.GroupThorough)
 	w := newWorld(t)
 	v := w.pair()
 	v.InternetGateway = true

@@ -179,6 +179,7 @@ var changes = []change{
 // TestMatrixAfterChanges makes random changes, and repeatedly compares real traffic with the model for the whole
 // matrix. MICA_SEED repeats a run, and MICA_CHANGES makes it longer.
 func TestMatrixAfterChanges(t *testing.T) {
+	testkit.Long(t, testkit.GroupThorough)
 	seed, count := testkit.Seed(t), 200
 	if n, err := strconv.Atoi(os.Getenv("MICA_CHANGES")); err == nil {
 		count = n

@@ -21,7 +21,7 @@ import (
 // TestEveryActionByCLI runs the AWS CLI commands in testdata/cli.txt and checks the responses. It fails unless every
 // EC2 action is called successfully, so each new action needs a command there.
 func TestEveryActionByCLI(t *testing.T) {
-	testkit.NotShort(t)
+	testkit.Long(t, testkit.GroupThorough)
 	t.Parallel()
 	c, address := serveCloud(t)
 	c.fleet(6)

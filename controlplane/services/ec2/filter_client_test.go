@@ -22,7 +22,7 @@ func TestFiltersWithBoto3(t *testing.T) {
 
 // TestFiltersWithAWSCLI tests the argument forms that are specific to the AWS CLI.
 func TestFiltersWithAWSCLI(t *testing.T) {
-	testkit.NotShort(t)
+	testkit.Long(t, testkit.GroupThorough)
 	t.Parallel()
 	address := serve(t)
 	run := func(args string) (string, error) {

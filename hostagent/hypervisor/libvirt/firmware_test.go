@@ -36,6 +36,7 @@ func (r *rig) uefi(t *testing.T, secure bool) *hypervisor.UEFI {
 
 // A guest boots with UEFI, and its firmware variables and TPM state persist to the next boot.
 func TestAGuestStartsByUEFI(t *testing.T) {
+	testkit.Long(t, testkit.GroupThorough)
 	d := testkit.NewLibvirtd(t)
 	opt := options(d, 30*time.Second)
 	opt.TPMDir = filepath.Join(filepath.Dir(filepath.Dir(d.Socket())), "lib", "swtpm")

@@ -15,6 +15,7 @@ import (
 // TestQuick runs every comparison that boots no guest, so that the program keeps working. Only `make bench` on a quiet
 // machine checks the targets.
 func TestQuick(t *testing.T) {
+	testkit.Long(t, testkit.GroupThorough)
 	testkit.NeedRoot(t)
 	testkit.NeedProgram(t, "ip", "qemu-img")
 	t.Cleanup(harness.RemoveShared)

@@ -515,6 +515,7 @@ func TestCertificatesRenewInARunningCluster(t *testing.T) {
 // TestBackAfterMonths has all machines offline until every certificate has expired. The cluster recovers automatically,
 // except for a host that was removed meanwhile.
 func TestBackAfterMonths(t *testing.T) {
+	testkit.Long(t, testkit.GroupThorough)
 	t.Parallel()
 	c := Start(t, 3, 2, "--certificate-life", "20s")
 	back, removed := c.Agents[0], c.Agents[1]

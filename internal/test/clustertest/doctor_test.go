@@ -4,10 +4,12 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/internal/test/harness"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // TestDoctorsAdvice provokes the findings that simulated hosts can have, and runs the commands that doctor advises.
 func TestDoctorsAdvice(t *testing.T) {
+	testkit.Long(t, testkit.GroupThorough)
 	t.Parallel()
 	c := Start(t, 1, 0)
 	s := c.Servers[0]

@@ -64,6 +64,7 @@ func (c *Cluster) awaitWhole(machine *Process, servers int) {
 }
 
 func TestRepairedMachineReturns(t *testing.T) {
+	testkit.Long(t, testkit.GroupThorough)
 	t.Parallel()
 	c, machine, instance := startUp(t)
 	survivor := c.joinServer("s2")
@@ -107,6 +108,7 @@ func TestRepairedMachineReturns(t *testing.T) {
 }
 
 func TestMachineReturnsAfterItsHostWasRemoved(t *testing.T) {
+	testkit.Long(t, testkit.GroupThorough)
 	for name, serverToo := range map[string]bool{"host": false, "host and server": true} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -140,6 +142,7 @@ func TestMachineReturnsAfterItsHostWasRemoved(t *testing.T) {
 
 // The only voter of two servers needs nobody's vote, so it would go on as a second cloud.
 func TestFormerVoterStepsDownAfterARecovery(t *testing.T) {
+	testkit.Long(t, testkit.GroupThorough)
 	t.Parallel()
 	c, machine, instance := startUp(t)
 	survivor := c.joinServer("s2")

@@ -41,6 +41,7 @@ def health(group):
 // TestLoadBalancers checks that requests and connections reach a real guest, from outside and from the guest itself, as
 // security groups allow. They also work while Mica is stopped.
 func TestLoadBalancers(t *testing.T) {
+	testkit.Long(t, testkit.GroupThorough)
 	testkit.NeedProgram(t, "haproxy")
 	nameServer := testkit.FreeAddress(t)
 	m, pem := real(t, "--listen-dns", nameServer), testkit.Certificate(t, "web.test")

@@ -31,6 +31,7 @@ func (m *Mica) onlyBucket() listedBucket {
 
 // TestBucketCommands follows docs/how-to/bucket-stores.md. The external store is a second Mica.
 func TestBucketCommands(t *testing.T) {
+	testkit.Long(t, testkit.GroupThorough)
 	t.Parallel() // the moves mostly wait
 	outside, second := Start(t, Options{Sim: true}), t.TempDir()
 	m := Start(t, Options{}) // a simulated host has no repository for backups

@@ -99,6 +99,7 @@ func studentTerminal(t *testing.T, m *Mica, k Keys) *terminal {
 
 // TestCommandsFromAnotherMachine runs every command that takes a profile, in a home directory that has only a profile.
 func TestCommandsFromAnotherMachine(t *testing.T) {
+	testkit.Long(t, testkit.GroupThorough)
 	t.Parallel()
 	m := Start(t, Options{Sim: true, Flags: []string{"--sim-hosts", "2"}})
 	m.ImportTiny()

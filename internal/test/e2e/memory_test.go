@@ -16,7 +16,10 @@ import (
 )
 
 // A hibernated guest resumes with the data that it had only in memory, at whatever point Mica is killed.
+//
+//testrun:takes 2m
 func TestHibernation(t *testing.T) {
+	testkit.Long(t, testkit.GroupThorough)
 	m := real(t)
 	id := m.launch(t, m.ImportTiny(), m.withShell("HibernationOptions.Configured", "true",
 		"BlockDeviceMapping.1.DeviceName", "/dev/xvda", "BlockDeviceMapping.1.Ebs.Encrypted", "true")...)

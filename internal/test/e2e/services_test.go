@@ -22,8 +22,10 @@ import (
 // TestEveryServiceByCLI calls every action of the services other than EC2 with the AWS CLI, and checks the responses.
 // When you add an action, add its command to testdata/services-SERVICE.txt if that file exists, and otherwise to
 // testdata/services.txt.
+//
+//testrun:takes 3m
 func TestEveryServiceByCLI(t *testing.T) {
-	testkit.NotShort(t)
+	testkit.Long(t, testkit.GroupThorough)
 	scripts, _ := filepath.Glob("testdata/services-*.txt")
 	var separate []string
 	for _, script := range scripts {

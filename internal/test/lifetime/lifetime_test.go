@@ -79,7 +79,10 @@ const stepsOfASeed = 60
 
 // TestSeeds plays random scripts. MICA_SEEDS says how many, and MICA_SEED is the first. Without it, the seeds are the same for
 // every commit.
+//
+//testrun:takes 2m
 func TestSeeds(t *testing.T) {
+	testkit.Long(t, testkit.GroupThorough)
 	testkit.NeedRoot(t)
 	count, first := 4, uint64(1)
 	if os.Getenv("MICA_SEED") != "" {

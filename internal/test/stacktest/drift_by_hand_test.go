@@ -17,6 +17,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/test/require"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // TestEveryChangeByHandIsDrift makes each property of each type differ from its template, and expects drift or "unknown". The
@@ -27,6 +28,7 @@ import (
 // instead, which drift detection cannot tell from a change of the resource: each property, each value within it, and each list
 // and object, from which it removes one part.
 func TestEveryChangeByHandIsDrift(t *testing.T) {
+	testkit.Long(t, testkit.GroupThorough)
 	cases, env := readCases(t), services.New(newConfig(t))
 
 	for name, p := range allProviders() {

@@ -8,11 +8,13 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // A service fills in what a template omits, and drift detection must know each such default. This test omits each member
 // of the objects in the cases, one at a time.
 func TestAnOmittedMemberIsNoDrift(t *testing.T) {
+	testkit.Long(t, testkit.GroupThorough)
 	for _, c := range readCases(t) {
 		if !c.provider.Readable() {
 			continue

@@ -29,6 +29,7 @@ const (
 	GroupSites     Group = "sites"
 	GroupStacks    Group = "stacks"
 	GroupStorage   Group = "storage"
+	GroupThorough  Group = "thorough"
 	GroupUpgrade   Group = "upgrade"
 	GroupVersions  Group = "versions"
 	GroupWindows   Group = "windows"

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // everyRun are the long tests that CI never leaves out: a Debian guest whose cloud-init runs user data, a Terraform apply,
@@ -46,7 +48,7 @@ func (r *runner) ci(ctx context.Context, packages []goPackage, limit time.Durati
 	return err
 }
 
-// required returns everyRun, and the race tests of the packages with changed Go files.
+// required returns everyRun, the group thorough, and the race tests of the packages with changed Go files.
 func (c catalog) required(changed []string) catalog {
 	packages := map[string]bool{}
 	for _, file := range changed {
@@ -55,13 +57,20 @@ func (c catalog) required(changed []string) catalog {
 		}
 	}
 	return c.where(func(t longTest) bool {
-		return (t.group == race && packages[t.pkg]) || slices.Contains(everyRun, t.name)
+		return (t.group == race && packages[t.pkg]) || t.group == testkit.GroupThorough || slices.Contains(everyRun, t.name)
 	})
 }
 
+// endsByCeiling reports whether a group's required tests are left out if they would end after ciCeiling. On a slow machine, or
+// for a change of many packages, they would need longer than CI has.
+func endsByCeiling(g testkit.Group) bool { return g == race || g == testkit.GroupThorough }
+
 // ciQueue puts the required tests first. The affected tests and the others share the time, so that neither kind starves.
 func (rec record) ciQueue(order, required, affected catalog, limit time.Duration) *queue {
-	first := rec.batches(required)
+	// The race tests and the thorough ones give way to the ceiling, so they must not delay the tests that do not.
+	yielding := required.where(func(t longTest) bool { return endsByCeiling(t.group) })
+	always := required.where(func(t longTest) bool { return !endsByCeiling(t.group) })
+	first := append(rec.batches(always), rec.batches(yielding)...)
 	for i := range first {
 		first[i].required = true
 	}

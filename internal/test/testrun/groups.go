@@ -123,6 +123,10 @@ var groups = []group{
 		prepare: append([]string{install + "long-storage"}, prepareBrowser...),
 	},
 	{
+		name: testkit.GroupThorough, about: "slow tests that CI runs for every change: every action by the AWS CLI, random changes, returning machines",
+		typical: time.Minute,
+	},
+	{
 		name: testkit.GroupUpgrade, about: "upgrades from every released schema, and the largest requests on three servers",
 		typical: 4 * time.Minute,
 	},

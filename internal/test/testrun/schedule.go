@@ -85,7 +85,7 @@ type queue struct {
 	// limit is the time for the batches that are not required; zero is unlimited. It counts from the start of the first.
 	limit    time.Duration
 	deadline time.Time
-	latest   time.Time // for the deadline, and for the end of required race tests; zero is any time
+	latest   time.Time // for the deadline, and for the required tests that end by the ceiling; zero is any time
 	cores    int       // of this machine; zero is unlimited
 }
 
@@ -123,7 +123,7 @@ func (q *queue) next(now time.Time, running []*batch) *batch {
 				q.deadline = q.latest
 			}
 			b.tests = q.record.fitting(b.tests, q.deadline.Sub(now))
-		} else if g.name == race && !q.latest.IsZero() { // a change of many packages would need longer than CI has
+		} else if endsByCeiling(g.name) && !q.latest.IsZero() {
 			b.tests = q.record.fitting(b.tests, q.latest.Sub(now))
 		}
 		if len(b.tests) == 0 {

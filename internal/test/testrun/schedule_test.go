@@ -81,11 +81,24 @@ func TestALongCIRunDropsOptionalTests(t *testing.T) {
 func TestRaceTestsEndBeforeCIIsKilled(t *testing.T) {
 	all := lettered("abr")
 	all[0].group, all[1].group = race, race
-	q := passedIn(all, 20, 20, 50).ciQueue(nil, all, nil, 0)
+	q := passedIn(all, 20, 20, 5).ciQueue(nil, all, nil, 0)
 	q.latest = time.Unix(30*60, 0)
 	simulate(q)
-	if got := names(q.started); got != "a r" {
+	if got := names(q.started); got != "r a" {
 		t.Errorf("%s ran", got)
+	}
+}
+
+func TestThoroughTestsRunUnlessCIIsLate(t *testing.T) {
+	all := lettered("ab")
+	all[0].group = testkit.GroupThorough
+	for left, want := range map[int64]string{10: "a", 2: ""} {
+		q := passedIn(all, 5, 1).ciQueue(all, all.required(nil), nil, 0)
+		q.latest = time.Unix(left*60, 0)
+		simulate(q)
+		if got := names(q.started); got != want {
+			t.Errorf("with %d minutes left, %q ran", left, got)
+		}
 	}
 }
 

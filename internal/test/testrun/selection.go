@@ -5,6 +5,8 @@ import (
 	"path"
 	"slices"
 	"strings"
+
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 //go:embed selection.txt
@@ -47,6 +49,9 @@ func (t longTest) matches(selector string) bool {
 	return byName || selector == "all" || selector == string(t.group) || selector == t.pkg
 }
 
+// selectable reports whether a change can select the test. CI has its own rules for the groups race and thorough.
+func (t longTest) selectable() bool { return t.group != race && t.group != testkit.GroupThorough }
+
 // affectedBy returns the tests that changes to some files select.
 func (c catalog) affectedBy(changed []string, rules []rule) catalog {
 	var selectors []string
@@ -63,7 +68,7 @@ func (c catalog) affectedBy(changed []string, rules []rule) catalog {
 	}
 
 	return c.where(func(t longTest) bool {
-		return t.group != race && (slices.Contains(changed, t.file) || slices.ContainsFunc(selectors, t.matches))
+		return t.selectable() && (slices.Contains(changed, t.file) || slices.ContainsFunc(selectors, t.matches))
 	})
 }
 
@@ -71,7 +76,7 @@ func (c catalog) affectedBy(changed []string, rules []rule) catalog {
 func (c catalog) selectorsOf(file string, rules []rule) []string {
 	pkg := c.packageOf(file)
 	selectors := []string{pkg}
-	covered := slices.ContainsFunc(c, func(t longTest) bool { return t.pkg == pkg && t.group != race })
+	covered := slices.ContainsFunc(c, func(t longTest) bool { return t.pkg == pkg && t.selectable() })
 	for _, r := range rules {
 		if r.covers(file) {
 			selectors = append(selectors, r.selectors...)
