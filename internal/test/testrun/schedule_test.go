@@ -91,7 +91,7 @@ func TestRaceTestsEndBeforeCIIsKilled(t *testing.T) {
 
 func TestThoroughTestsRunUnlessCIIsLate(t *testing.T) {
 	all := lettered("ab")
-	all[0].group = testkit.GroupThorough
+	all[0].group = "thorough"
 	for left, want := range map[int64]string{10: "a", 2: ""} {
 		q := passedIn(all, 5, 1).ciQueue(all, all.required(nil), nil, 0)
 		q.latest = time.Unix(left*60, 0)
