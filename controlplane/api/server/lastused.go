@@ -83,7 +83,7 @@ func (s *Server) writeDown(all []Use) error {
 	defer cancel()
 	peers := s.cfg.Cluster
 	if peers == nil || peers.Leads() {
-		return s.db.Update(ctx, store.Meta{Action: "KeysUsed"}, func(tx *store.Tx) error { return s.cfg.Used(tx, all) })
+		return s.db.Update(ctx, store.Meta{Action: "KeysUsed", Actor: "control"}, func(tx *store.Tx) error { return s.cfg.Used(tx, all) })
 	}
 	sts := s.registry.Service("sts")
 	if sts == nil {

@@ -86,7 +86,7 @@ func (c *Deliverer) Deliver(ctx context.Context, until time.Time) {
 
 // note records a trail's delivery progress.
 func (c *Deliverer) note(ctx context.Context, id, server string, to int64, fault error) error {
-	return c.DB.Update(ctx, store.Meta{Action: "TrailDelivered"}, func(tx *store.Tx) error {
+	return c.DB.Update(ctx, store.Meta{Action: "TrailDelivered", Actor: "control"}, func(tx *store.Tx) error {
 		t := store.Trails.Get(tx, id)
 		if t == nil {
 			return nil

@@ -91,7 +91,7 @@ func (b *Bus) seal(ctx context.Context, v store.View) (bool, error) {
 	if b.sealed = len(all) == 0; b.sealed {
 		return false, nil
 	}
-	return true, b.DB.Update(ctx, store.Meta{Action: "SealTargets"}, func(tx *store.Tx) error {
+	return true, b.DB.Update(ctx, store.Meta{Action: "SealTargets", Actor: "control"}, func(tx *store.Tx) error {
 		for _, id := range all {
 			if r := store.EventRules.Get(tx, id); r != nil && len(r.Targets) > 0 {
 				next := *r
@@ -111,7 +111,7 @@ func (b *Bus) schedules(ctx context.Context, v store.View) (bool, error) {
 	if !due(v, store.Due(v.Now())) {
 		return false, nil
 	}
-	return false, b.DB.Update(ctx, store.Meta{Action: "ScheduledEvents"}, func(tx *store.Tx) error {
+	return false, b.DB.Update(ctx, store.Meta{Action: "ScheduledEvents", Actor: "control"}, func(tx *store.Tx) error {
 		var all []*model.EventRule
 		for r := range store.EventRulesByDue.Prefix(tx, "") {
 			if r.Next.After(tx.Now()) || len(all) == batch {

@@ -113,7 +113,7 @@ func (b *Bus) deliver(ctx context.Context, v store.View, d *model.Delivery) {
 
 	err := ctx.Err()
 	if err == nil {
-		err = b.DB.Update(ctx, store.Meta{Action: "DeliverEvents"}, func(tx *store.Tx) (err error) {
+		err = b.DB.Update(ctx, store.Meta{Action: "DeliverEvents", Actor: "control"}, func(tx *store.Tx) (err error) {
 			outcome := failed
 			if message != nil && failed == nil && store.Deliveries.Get(tx, d.ID) != nil {
 				outcome, err = message.add(tx)

@@ -62,7 +62,7 @@ func (b *Bus) matchAccount(ctx context.Context, v store.View, account string) (m
 	}
 
 	busy := time.Since(began)
-	err = b.DB.Update(ctx, store.Meta{Action: "MatchEvents"}, func(tx *store.Tx) error {
+	err = b.DB.Update(ctx, store.Meta{Action: "MatchEvents", Actor: "control"}, func(tx *store.Tx) error {
 		began := time.Now()
 		defer func() { busy += time.Since(began) }()
 		for i, e := range events {

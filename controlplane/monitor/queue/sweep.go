@@ -40,7 +40,7 @@ func sweep(ctx context.Context, db store.DB, contents string, now time.Time) (ag
 		return 0, nil
 	}
 
-	err = db.Update(ctx, store.Meta{Action: "ExpireMessages"}, func(tx *store.Tx) error {
+	err = db.Update(ctx, store.Meta{Action: "ExpireMessages", Actor: "control"}, func(tx *store.Tx) error {
 		for _, id := range waste(tx, contents, now) {
 			if err := Delete(tx, id); err != nil {
 				return err

@@ -73,7 +73,7 @@ func (w *Writer) Write(ctx context.Context, db store.DB, owner model.Owned, grou
 	}
 	g, s := find(db.Stale())
 	if g != nil && s == nil {
-		err := db.Update(ctx, store.Meta{Action: "logs:CreateLogStream"}, func(tx *store.Tx) error {
+		err := db.Update(ctx, store.Meta{Action: "logs:CreateLogStream", Actor: "control"}, func(tx *store.Tx) error {
 			if g, s = find(tx); g == nil || s != nil || store.LogStreamsByName.Count(tx, store.Key(g.ID, "")) >= maxStreams ||
 				store.LogStreams.Bytes(tx, g.Account) >= maxStreamBytes {
 				return nil

@@ -57,7 +57,7 @@ func (a *API) replicate(ctx context.Context, db store.DB, account string, now ti
 			break
 		}
 		failed := a.copyReplica(ctx, db, p)
-		err := db.Update(ctx, store.Meta{Action: "ReplicateObject"}, func(tx *store.Tx) error {
+		err := db.Update(ctx, store.Meta{Action: "ReplicateObject", Actor: "control"}, func(tx *store.Tx) error {
 			if failed == nil || store.PendingReplicas.Get(tx, p.ID) == nil { // its account may have been deleted
 				return store.PendingReplicas.Delete(tx, p.ID)
 			}

@@ -57,7 +57,7 @@ func (a *Announcer) Step(ctx context.Context) error {
 	if plan := planChanges(v, current, found.Has, v.Now()); len(plan.put)+len(plan.remove) == 0 {
 		return nil
 	}
-	return a.DB.Update(ctx, store.Meta{Action: "RecordProblems"}, func(tx *store.Tx) error {
+	return a.DB.Update(ctx, store.Meta{Action: "RecordProblems", Actor: "control"}, func(tx *store.Tx) error {
 		return a.apply(tx, planChanges(tx, current, found.Has, tx.Now()))
 	})
 }

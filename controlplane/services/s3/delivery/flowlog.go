@@ -45,7 +45,7 @@ func (s Service) PutFlowLog(ctx context.Context, f *model.FlowLog, batch *agentp
 		return err
 	}
 
-	recordErr := s.DB.Update(ctx, store.Meta{Action: "FlowLogDelivered"}, func(tx *store.Tx) error {
+	recordErr := s.DB.Update(ctx, store.Meta{Action: "FlowLogDelivered", Actor: "control"}, func(tx *store.Tx) error {
 		row := store.FlowLogs.Get(tx, f.ID)
 		if row == nil {
 			return nil

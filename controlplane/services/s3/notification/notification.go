@@ -58,7 +58,7 @@ func (r *Recorder) Report(ctx context.Context, c objects.Change) error {
 // dropped, because a slow consumer must not stop uploads.
 func (r *Recorder) Record(ctx context.Context, c objects.Change) error {
 	var dropped error
-	err := r.db.Update(ctx, store.Meta{Action: "RecordObjectChange", RequestID: c.RequestID}, func(tx *store.Tx) (err error) {
+	err := r.db.Update(ctx, store.Meta{Action: "RecordObjectChange", Actor: "control", RequestID: c.RequestID}, func(tx *store.Tx) (err error) {
 		dropped, err = record(tx, c)
 		return err
 	})

@@ -88,7 +88,7 @@ func (r *relay) serve(ctx context.Context, db store.DB) {
 	r.client.End(reason)
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
-	_ = db.Update(ctx, store.Meta{Action: "ssm:EndSession"}, func(tx *store.Tx) error { // sessionLoop makes up for a failure
+	_ = db.Update(ctx, store.Meta{Action: "ssm:EndSession", Actor: "control"}, func(tx *store.Tx) error { // sessionLoop makes up for a failure
 		return endSession(tx, store.SSMSessions.Get(tx, r.id), reason)
 	})
 }

@@ -169,7 +169,7 @@ func (s *service) sessionLoop() reconcile.Loop {
 			if !abandoned(store.SSMSessions.Get(db.Stale(), id), now) {
 				return 0, nil
 			}
-			return 0, db.Update(ctx, store.Meta{Action: "ssm:EndSession"}, func(tx *store.Tx) error {
+			return 0, db.Update(ctx, store.Meta{Action: "ssm:EndSession", Actor: "control"}, func(tx *store.Tx) error {
 				return endSession(tx, store.SSMSessions.Get(tx, id), "the session has no connection")
 			})
 		},

@@ -76,7 +76,7 @@ func Loop(operator string) reconcile.Loop {
 			if changes, err := store.Rehearse(db.Stale(), run); err != nil || len(changes) == 0 {
 				return 0, err
 			}
-			return 0, db.Update(ctx, store.Meta{Action: "EvaluateBudget"}, run)
+			return 0, db.Update(ctx, store.Meta{Action: "EvaluateBudget", Actor: "control"}, run)
 		},
 	}
 }
