@@ -1,6 +1,8 @@
 package e2e
 
 import (
+	"bytes"
+	"encoding/json"
 	"net/url"
 	"os"
 	"os/exec"
@@ -13,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/services/conformance"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/test/guestimg"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
@@ -33,19 +36,7 @@ func TestAccountsAreApart(t *testing.T) {
 		Private: strings.TrimSpace(m.CLI("image", "import", tiny, "--name", "private", "--public=false")),
 		Shared:  strings.TrimSpace(m.CLI("image", "import", tiny, "--name", "shared")),
 		KeyName: "admin", GroupName: "web",
-		Changes: func() string {
-			log, err := m.Admin("/v1/log")
-			if err != nil || !strings.Contains(string(log), other.Keys.Account) {
-				t.Fatalf("the log: %v\n%s", err, log)
-			}
-			var said strings.Builder
-			for line := range strings.Lines(string(log)) {
-				if !strings.Contains(line, `"Actor":"control"`) { // background changes by the control plane do not count
-					said.WriteString(line)
-				}
-			}
-			return said.String()
-		},
+		Changes: func() string { return m.changesByRequests(t) },
 	}
 	registry := services.New(services.Config{}).Registry
 	w.First, w.Second = caller(t, m, registry), caller(t, other, registry)
@@ -66,6 +57,25 @@ func TestAccountsAreApart(t *testing.T) {
 	m.waitState(t, m.only(t), "running")
 	other.waitState(t, other.only(t), "running")
 	conformance.CheckForeign(t, registry, w)
+}
+
+// changesByRequests returns the log's records of API requests. Loops and hosts write at any time, so their records are left out.
+func (m *Mica) changesByRequests(t *testing.T) string {
+	log, err := m.Admin("/v1/log")
+	require.NoError(t, err)
+
+	var changes strings.Builder
+	for line := range bytes.Lines(log) {
+		var meta store.Meta
+		require.NoError(t, json.Unmarshal(line, &meta))
+		if meta.RequestID != "" {
+			changes.Write(line)
+		}
+	}
+	if !strings.Contains(changes.String(), `"ec2:RunInstances"`) {
+		t.Fatalf("the log has no record of the launches:\n%s", log)
+	}
+	return changes.String()
 }
 
 // caller makes calls as an account.
