@@ -15,8 +15,12 @@ import (
 // a launch in a browser, the self-test, and the upgrade from the previous schema.
 var everyRun = []string{"TestDebianGuest", "TestTerraform", "TestConsole", "TestSelfTest", "TestUpgradeFromSchema26"}
 
-// ciCeiling is the age of a run by which all tests except everyRun must have ended. A run should take under 55 minutes.
-const ciCeiling = 52 * time.Minute
+const (
+	// ciCeiling is the age of a run by which the race tests and the optional ones must have ended. A run should take under 55 minutes.
+	ciCeiling = 52 * time.Minute
+	// thoroughOvertime is how long the group thorough may run past ciCeiling. It stays clear of the kill after 90 minutes.
+	thoroughOvertime = 25 * time.Minute
+)
 
 // ci runs the ordinary tests and the required long tests. Other long tests then get the time limit, up to ciCeiling.
 func (r *runner) ci(ctx context.Context, packages []goPackage, limit time.Duration) error {
@@ -61,16 +65,17 @@ func (c catalog) required(changed []string) catalog {
 	})
 }
 
-// endsByCeiling reports whether a group's required tests are left out if they would end after ciCeiling. On a slow machine, or
-// for a change of many packages, they would need longer than CI has.
-func endsByCeiling(g testkit.Group) bool { return g == race || g == testkit.GroupThorough }
+// overtime has the groups whose required tests are left out when a run is late, and how long each may run past ciCeiling.
+// On a slow machine, or for a change of many packages, they would need longer than CI has.
+var overtime = map[testkit.Group]time.Duration{testkit.GroupThorough: thoroughOvertime, race: 0}
 
 // ciQueue puts the required tests first. The affected tests and the others share the time, so that neither kind starves.
 func (rec record) ciQueue(order, required, affected catalog, limit time.Duration) *queue {
-	// The race tests and the thorough ones give way to the ceiling, so they must not delay the tests that do not.
-	yielding := required.where(func(t longTest) bool { return endsByCeiling(t.group) })
-	always := required.where(func(t longTest) bool { return !endsByCeiling(t.group) })
-	first := append(rec.batches(always), rec.batches(yielding)...)
+	// A test that a late run leaves out must not delay one that it keeps.
+	thorough := required.where(func(t longTest) bool { return t.group == testkit.GroupThorough })
+	races := required.where(func(t longTest) bool { return t.group == race })
+	always := required.where(func(t longTest) bool { return t.group != testkit.GroupThorough && t.group != race })
+	first := slices.Concat(rec.batches(always), rec.batches(thorough), rec.batches(races))
 	for i := range first {
 		first[i].required = true
 	}

@@ -85,7 +85,7 @@ type queue struct {
 	// limit is the time for the batches that are not required; zero is unlimited. It counts from the start of the first.
 	limit    time.Duration
 	deadline time.Time
-	latest   time.Time // for the deadline, and for the required tests that end by the ceiling; zero is any time
+	latest   time.Time // for the deadline, and for the required tests of the groups in overtime; zero is any time
 	cores    int       // of this machine; zero is unlimited
 }
 
@@ -123,8 +123,8 @@ func (q *queue) next(now time.Time, running []*batch) *batch {
 				q.deadline = q.latest
 			}
 			b.tests = q.record.fitting(b.tests, q.deadline.Sub(now))
-		} else if endsByCeiling(g.name) && !q.latest.IsZero() {
-			b.tests = q.record.fitting(b.tests, q.latest.Sub(now))
+		} else if extra, limited := overtime[g.name]; limited && !q.latest.IsZero() {
+			b.tests = q.record.fitting(b.tests, q.latest.Add(extra).Sub(now))
 		}
 		if len(b.tests) == 0 {
 			continue

@@ -89,16 +89,26 @@ func TestRaceTestsEndBeforeCIIsKilled(t *testing.T) {
 	}
 }
 
-func TestThoroughTestsRunUnlessCIIsLate(t *testing.T) {
+func TestThoroughTestsRunPastTheCeiling(t *testing.T) {
 	all := lettered("ab")
 	all[0].group = "thorough"
-	for left, want := range map[int64]string{10: "a", 2: ""} {
+	for left, want := range map[int64]string{10: "a", -15: "a", -22: ""} {
 		q := passedIn(all, 5, 1).ciQueue(all, all.required(nil), nil, 0)
 		q.latest = time.Unix(left*60, 0)
 		simulate(q)
 		if got := names(q.started); got != want {
 			t.Errorf("with %d minutes left, %q ran", left, got)
 		}
+	}
+}
+
+func TestThoroughTestsStartBeforeRaceTests(t *testing.T) {
+	all := lettered("ab")
+	all[0].group, all[1].group = race, "thorough"
+	q := passedIn(all, 1, 1).ciQueue(nil, all, nil, 0)
+	simulate(q)
+	if got := names(q.started); got != "b a" {
+		t.Errorf("the order was %s", got)
 	}
 }
 
