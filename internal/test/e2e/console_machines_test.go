@@ -101,6 +101,31 @@ func TestConsoleConfirmsAnErasure(t *testing.T) {
 	o.until("only the confirmed change", `() => accepted.join() === "/dev/sdb seen"`)
 }
 
+// TestConsoleFormsWaitForTheHosts opens forms before the first listing of the hosts has been answered.
+func TestConsoleFormsWaitForTheHosts(t *testing.T) {
+	testkit.Long(t, testkit.GroupConsole)
+	o := linkOwner(t, Start(t, Options{Sim: true, Flags: []string{"--sim-hosts", "2"}}))
+	o.Do(browserkit.OnEachPage(`{
+		const real = fetch, released = new Promise((resolve) => (window.releaseHosts = resolve));
+		window.fetch = async (url, init) => {
+			if (url.endsWith("operator/hosts")) await released;
+			return real(url, init);
+		};
+	}`))
+
+	for _, form := range []struct{ page, button string }{
+		{"/pools", "Add pool…"},
+		{"/pools", "Move a volume…"},
+		{"/ceph", "Set up Ceph…"},
+		{"/devices", "Add device…"},
+	} {
+		o.Do(chromedp.Navigate(o.At(form.page)))
+		o.Click(form.button)
+		o.Do(chromedp.WaitVisible("dialog[open]"), browserkit.Execute(`releaseHosts(); 0`))
+		o.Set("Host", "sim-002")
+	}
+}
+
 // TestConsoleSelfTest has simulated hosts, whose checks are all skipped. TestSelfTest has the real checks.
 func TestConsoleSelfTest(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)

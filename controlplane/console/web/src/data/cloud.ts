@@ -234,6 +234,13 @@ export class Cloud {
     announce();
   }
 
+  /** Waits for the first listing of the hosts and the fleet. A form can be opened before it has ended. */
+  async knownHosts(): Promise<readonly Host[]> {
+    if (!this.hostsKnown) await this.operator();
+    if (!this.hostsKnown && this.operatorFailure !== null) throw this.operatorFailure;
+    return this.hosts;
+  }
+
   /** Waits until all instances are known. */
   async whole(): Promise<void> {
     while (!this.loaded && this.session !== null) {

@@ -1,7 +1,6 @@
 /** Forms that change Ceph. Each ends in a review of the server's preview, and only that preview can be accepted. */
 import type { VNode } from "preact";
 import { json, messageOf } from "../data/api.ts";
-import { cloud } from "../data/cloud.ts";
 import type { CephChange, CephPreview } from "../data/types.gen.ts";
 import { Advice, Finding, sentence } from "../parts/findings.tsx";
 import { openForm, type Form, type FormField, type Values } from "../parts/form.ts";
@@ -68,7 +67,7 @@ function cephForm(action: string, text: string, fields: readonly FormField[], ch
 
 const hostField = (name?: string): FormField => ({
   kind: "select", name: "host", label: w.host,
-  choices: hostChoices(cloud.hosts.filter((h) => name === undefined || h.Name === name)).map(({ label }) => ({ value: label, label })),
+  choices: async () => (await hostChoices((h) => name === undefined || h.Name === name)).map(({ label }) => ({ value: label, label })),
 });
 
 // A device of only spaces would mean "no disk" to the server.

@@ -4,18 +4,25 @@ import { cloud, type Instance } from "../data/cloud.ts";
 import { addDevice, changeDevice, devicesInTags, devicesTag, listCandidates } from "../data/devices.ts";
 import { accountName } from "../data/fleet-search.ts";
 import type { Device } from "../data/types.gen.ts";
-import { choicesOf, type Form } from "../parts/form.ts";
+import { choicesOf, type Choice, type Form } from "../parts/form.ts";
 import { deviceWords as w } from "../words/devices.ts";
 import { byLabel } from "./network-fields.ts";
+import { hostChoices } from "./pools.tsx";
 
 /** The value of the account field for a device without a grant. */
 const forTypes = "types";
+
+async function grantChoices(): Promise<Choice[]> {
+  await cloud.knownHosts(); // the accounts are listed with them
+  const accounts = Object.keys(cloud.fleet.Accounts).map((id) => ({ value: id, label: w.add.only(accountName(id)) }));
+  return [{ value: forTypes, label: w.add.types }, ...byLabel(accounts)];
+}
 
 export const addDeviceForm = (): Form => ({
   action: w.add.action,
   text: w.add.text,
   fields: [
-    { name: "host", label: w.columns.host, kind: "select", choices: cloud.hosts.map((h) => ({ value: h.ID, label: h.Name })) },
+    { name: "host", label: w.columns.host, kind: "select", choices: () => hostChoices() },
     {
       name: "device", label: w.columns.device, kind: "select", dependsOn: ["host"], none: w.add.noDevice,
       choices: async (v) => (v.text("host") === "" ? [] : await listCandidates(v.text("host"))).map((d) => ({ value: d.id, label: `${d.description} (${d.id})` })),
@@ -23,10 +30,7 @@ export const addDeviceForm = (): Form => ({
     { name: "class", label: w.columns.class, kind: "text", help: w.add.classHelp },
     {
       name: "account", label: w.add.account, kind: "select", help: w.add.accountHelp, initial: forTypes,
-      choices: [
-        { value: forTypes, label: w.add.types },
-        ...byLabel(Object.keys(cloud.fleet.Accounts).map((id) => ({ value: id, label: w.add.only(accountName(id)) }))),
-      ],
+      choices: grantChoices,
     },
     { name: "noWipe", label: w.add.noWipe, kind: "check", when: (v) => v.text("account") === forTypes },
   ],

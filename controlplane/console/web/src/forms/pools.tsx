@@ -6,13 +6,18 @@ import { accountName } from "../data/fleet-search.ts";
 import type { Host, HostVolume, Pool, PoolChange, VolumePlace } from "../data/types.gen.ts";
 import { Finding } from "../parts/findings.tsx";
 import { choicesOf, type Choice, type Form, type FormField, type Values, type Work } from "../parts/form.ts";
-import { natural } from "../words.ts";
 import { poolWords as w } from "../words/pools.ts";
 
 export type HostPool = NonNullable<Host["Pools"]>[number];
 
-export const hostChoices = (hosts: readonly Host[] = cloud.hosts): Choice[] =>
-  hosts.map((h) => ({ value: h.ID, label: h.Name })).sort((a, b) => natural(a.label, b.label));
+export const hostChoices = async (wanted: (h: Host) => boolean = () => true): Promise<Choice[]> =>
+  (await cloud.knownHosts()).filter(wanted).map((h) => ({ value: h.ID, label: h.Name }));
+
+/** Offers all hosts, or only the one whose page has opened the form. */
+const hostField = (only?: Host): FormField => ({
+  kind: "select", name: "host", label: w.host,
+  choices: () => hostChoices((h) => only === undefined || h.ID === only.ID),
+});
 
 const allPools = (): Promise<Pool[]> => json("operator/pools");
 
@@ -37,11 +42,11 @@ function warnOfDefaultDisk(done: PoolChange, path: string, work: Work): void {
   if (done.on_default_disk === true) work.show(<Finding is="warn">{w.onDefaultDisk(path)}</Finding>);
 }
 
-export const addPoolForm = (hosts: readonly Host[]): Form => ({
+export const addPoolForm = (host?: Host): Form => ({
   action: w.add,
   text: w.adds,
   fields: [
-    { kind: "select", name: "host", label: w.host, choices: hostChoices(hosts) },
+    hostField(host),
     { kind: "text", name: "name", label: w.name, placeholder: "bulk" },
     { kind: "text", name: "path", label: w.path, placeholder: "/mnt/hdd" },
     typesField([]),
@@ -102,21 +107,21 @@ async function destinations(v: Values): Promise<Choice[]> {
 
   const now = await json<VolumePlace>(`operator/volumes/${v.text("volume")}/move`);
   const pools = ["default", ...(from.Pools ?? []).map((p) => p.Name)].filter((name) => name !== now.pool);
-  const hosts = cloud.hosts.filter((h) => h.ID !== from.ID && h.Zone === from.Zone);
+  const hosts = await hostChoices((h) => h.ID !== from.ID && h.Zone === from.Zone);
   return [
     ...pools.map((name) => ({ value: `pool=${name}`, label: w.toPool(name) })),
-    ...hostChoices(hosts).map(({ value, label }) => ({ value: `to=${value}`, label: w.toHost(label) })),
+    ...hosts.map(({ value, label }) => ({ value: `to=${value}`, label: w.toHost(label) })),
   ];
 }
 
 export const moveToPool = (volume: string, pool: string): Promise<unknown> => json(`operator/volumes/${volume}/pool/${pool}`, "POST");
 
 /** With `pool`, the form offers only that pool's volumes. */
-export const moveVolumeForm = (hosts: readonly Host[], pool?: string): Form => ({
+export const moveVolumeForm = (host?: Host, pool?: string): Form => ({
   action: w.move,
   text: w.moves,
   fields: [
-    { kind: "select", name: "host", label: w.host, choices: hostChoices(hosts) },
+    hostField(host),
     {
       kind: "select", name: "volume", label: w.volume, dependsOn: ["host"], none: w.noVolumes,
       choices: async (v) => (v.text("host") === "" ? [] : await volumesOf(v.text("host")))
@@ -131,8 +136,8 @@ export const moveVolumeForm = (hosts: readonly Host[], pool?: string): Form => (
   preview: async (v) => {
     if (v.text("volume") === "" || v.text("to") === "") return null; // the fields say what is missing
     const place = await json<VolumePlace>(`operator/volumes/${v.text("volume")}/move-plan?${v.text("to")}`);
-    const host = hostName(place.host);
-    return <p>{v.text("to").startsWith("pool=") ? w.willBeIn(place.to_pool ?? place.pool, host) : w.willBeOn(host)}</p>;
+    const name = hostName(place.host);
+    return <p>{v.text("to").startsWith("pool=") ? w.willBeIn(place.to_pool ?? place.pool, name) : w.willBeOn(name)}</p>;
   },
   run: (v) => {
     const toPool = new URLSearchParams(v.text("to")).get("pool");

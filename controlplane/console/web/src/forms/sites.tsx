@@ -19,7 +19,10 @@ const nameField: FormField = { kind: "text", name: "name", label: w.name, help: 
 const storageFields = (now?: Site["keeps"]): FormField[] => [
   { kind: "number", name: "storage", label: w.storage, min: 0.001, step: "any", ...(now && { initial: now.storage.quota / 2 ** 30 }) },
   { kind: "number", name: "keep", label: w.keepDays, help: w.keepHelp, min: 1, max: 3650, initial: now ? daysOf(now.storage.keep) : 30 },
-  { kind: "select", name: "host", label: w.host, optional: true, choices: [{ value: "", label: now ? w.sameHost : w.anyHost }, ...hostChoices()] },
+  {
+    kind: "select", name: "host", label: w.host, optional: true,
+    choices: async () => [{ value: "", label: now ? w.sameHost : w.anyHost }, ...await hostChoices()],
+  },
   { kind: "text", name: "dir", label: w.dir, help: w.dirHelp, optional: true },
 ];
 

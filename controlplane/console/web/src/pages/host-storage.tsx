@@ -39,8 +39,8 @@ function PoolMenu({ h, p }: { h: Host; p: HostPool }): VNode {
   const added = p.Path !== "";
   return (
     <Menu label={words.actionsOf(w.on(p.Name, h.Name))} items={[
-      { name: `${w.move}…`, run: () => openForm(moveVolumeForm([h], p.Name)) },
-      !added && h.Storage === "" && { name: `${w.add}…`, run: () => openMachineForm(addPoolForm([h])) },
+      { name: `${w.move}…`, run: () => openForm(moveVolumeForm(h, p.Name)) },
+      !added && h.Storage === "" && { name: `${w.add}…`, run: () => openMachineForm(addPoolForm(h)) },
       added && { name: `${w.change}…`, run: () => openMachineForm(changePoolForm(h, p)) },
       added && { name: `${w.remove}…`, danger: true, run: () => openForm(removePoolForm(h, p)) },
     ]} />

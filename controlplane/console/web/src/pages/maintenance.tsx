@@ -76,7 +76,7 @@ export const maintainForm = (host = allHosts): Form => ({
   action: w.maintain,
   danger: true,
   fields: [
-    { kind: "select", name: "host", label: w.hosts, initial: host, choices: [{ value: allHosts, label: w.all }, ...hostChoices()] },
+    { kind: "select", name: "host", label: w.hosts, initial: host, choices: async () => [{ value: allHosts, label: w.all }, ...await hostChoices()] },
     { kind: "check", name: "reboot", label: w.reboot },
     { kind: "check", name: "stop", label: w.allowStop },
     { kind: "number", name: "notice", label: w.notice, min: 0, max: 14 * 24 * 60, initial: 2, when: (v) => v.checked("stop") },

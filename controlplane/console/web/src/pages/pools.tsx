@@ -87,8 +87,8 @@ export function PoolsPage(): VNode {
     <>
       <Head>
         <span class="push row wrap">
-          <button class="btn" onClick={() => openForm(moveVolumeForm(c.hosts))}>{w.move}…</button>
-          <button class="btn main" onClick={() => openMachineForm(addPoolForm(c.hosts))}>{w.add}…</button>
+          <button class="btn" onClick={() => openForm(moveVolumeForm())}>{w.move}…</button>
+          <button class="btn main" onClick={() => openMachineForm(addPoolForm())}>{w.add}…</button>
         </span>
       </Head>
       <ErrorMessage of={failure} />

@@ -28,7 +28,7 @@ const startForm = (): Form => ({
   text: w.starts,
   fields: [
     { kind: "check", name: "all", label: w.allHosts, initial: true },
-    { kind: "several", name: "hosts", label: w.hosts, choices: hostChoices(), when: (v) => !v.checked("all") },
+    { kind: "several", name: "hosts", label: w.hosts, choices: () => hostChoices(), when: (v) => !v.checked("all") },
     { kind: "check", name: "measure", label: w.measure },
   ],
   run: async (v, work) => {

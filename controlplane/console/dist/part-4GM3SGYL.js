@@ -1,0 +1,1 @@
+import{a,b,c,d,e,f}from"/console/part-7B5KL2E4.js";import"/console/part-7UT2OPM3.js";import"/console/part-WMLEEDAM.js";import"/console/part-TJPNZKZI.js";import"/console/part-OUAVODSR.js";import"/console/part-MRIPRUWX.js";import"/console/part-GWTFGIL7.js";export{e as cloneForm,d as failbackForm,f as imageForm,c as rollbackForm,a as showProgress,b as snapshotForm};

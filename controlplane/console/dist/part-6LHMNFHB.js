@@ -1,0 +1,1 @@
+import{a as t}from"/console/part-YBVYMHUY.js";import{b as o,d as r}from"/console/part-7OLX3NYH.js";import"/console/part-MRIPRUWX.js";import"/console/part-GWTFGIL7.js";var n=o("event rule",t,e=>({...r(e.Name),more:e.Description??""}));export{n as eventRules};

@@ -1,1 +1,0 @@
-import{f as e}from"/console/part-BPLVBGWK.js";var s=(n,r,o)=>({kind:n,list:async()=>(await r()).map(o)}),d=(n,r,o)=>({kind:n,list:()=>e.inAllRegions(async t=>(await r(t)).map(i=>o(i,t)))}),l=(n=[])=>n.map(r=>`${r.Key}=${r.Value}`).join(" "),g=n=>({id:n,name:n});export{s as a,d as b,l as c,g as d};

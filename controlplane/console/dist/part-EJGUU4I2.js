@@ -1,1 +1,0 @@
-import{d as m,h as i}from"/console/part-2IG2VEN4.js";import{b as s,c as t}from"/console/part-B55AKLZS.js";import"/console/part-BPLVBGWK.js";import"/console/part-GWTFGIL7.js";var l=s("file system",e=>i(e),e=>({id:e.FileSystemId,name:e.Name||e.FileSystemId,more:t(e.Tags),to:m(e)}));export{l as fileSystems};

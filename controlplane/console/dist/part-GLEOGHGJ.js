@@ -1,0 +1,1 @@
+import{c as a,d as b,e as c}from"/console/part-ZJYQ7KZG.js";import"/console/part-AO3SN5YB.js";import"/console/part-RFOSOH2D.js";import"/console/part-Q3Q3DKFW.js";import"/console/part-RZMZCJPC.js";import"/console/part-OUAVODSR.js";import"/console/part-MRIPRUWX.js";import"/console/part-GWTFGIL7.js";export{c as bucketFailoverForm,a as failoverForm,b as failoverRemedy};

@@ -1,0 +1,1 @@
+import{a,b}from"/console/part-EPHOXN34.js";import"/console/part-YDGQLV2A.js";import"/console/part-Q3Q3DKFW.js";import"/console/part-OUAVODSR.js";import"/console/part-MRIPRUWX.js";import"/console/part-GWTFGIL7.js";export{a as restoreForm,b as restoreInstanceForm};

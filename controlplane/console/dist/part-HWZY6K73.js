@@ -1,1 +1,0 @@
-import{c as a,d as b,e as c}from"/console/part-UDZXZLRN.js";import"/console/part-AO3SN5YB.js";import"/console/part-SDYUWQ42.js";import"/console/part-Q3Q3DKFW.js";import"/console/part-BVXE65NM.js";import"/console/part-OUAVODSR.js";import"/console/part-BPLVBGWK.js";import"/console/part-GWTFGIL7.js";export{c as bucketFailoverForm,a as failoverForm,b as failoverRemedy};

@@ -1,2 +1,0 @@
-import{a as n}from"/console/part-JAJUSIC6.js";function l(e){let t=(r,i)=>e.length===1?r:`${r} ${i+1}`;return e.flatMap(({key:r,value:i},o)=>[{kind:"text",name:`key-${o}`,label:t(n.key,o),initial:r},{kind:"text",name:`value-${o}`,label:t(n.value,o),initial:i,optional:i===""}])}var s=(e,t,r)=>e.raw(t)===r?r:e.text(t),m=(e,{key:t,value:r},i)=>({key:s(e,`key-${i}`,t),value:s(e,`value-${i}`,r)}),p=(e,t)=>e.raw(t).split(`
-`).map(r=>r.trim()).filter(Boolean),d=(e,t)=>JSON.stringify(e)!==JSON.stringify(t);export{l as a,s as b,m as c,p as d,d as e};

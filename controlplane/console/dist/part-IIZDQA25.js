@@ -1,0 +1,1 @@
+import{a as n,b as t,e as i,h as a}from"/console/part-U7B54DFC.js";import{a as s,b as r,d as o}from"/console/part-7OLX3NYH.js";import"/console/part-MRIPRUWX.js";import"/console/part-GWTFGIL7.js";var f=r("instance scan",e=>i(e),({resourceId:e},c)=>({...o(`Findings of ${n(e)}`),to:t(c,e)})),l=s("advisory feed",a,e=>o(e.release));export{l as advisoryFeeds,f as scans};

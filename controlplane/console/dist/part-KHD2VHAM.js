@@ -1,0 +1,1 @@
+import{g as s}from"/console/part-MRIPRUWX.js";import{A as r,fa as t}from"/console/part-GWTFGIL7.js";var u=e=>r(e,[s().rest]),i=(e,o=!1)=>r(async()=>await e()??null,[s().rest],{keep:!0,pause:()=>o?5e3:null}),p=(e,o)=>r(()=>t(e,o),[e,String(o)],{delay:300});export{u as a,i as b,p as c};

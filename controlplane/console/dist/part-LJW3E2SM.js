@@ -1,1 +1,0 @@
-import{c as m,e as a}from"/console/part-MY6EFTZS.js";import{b as t,c as r,d as o}from"/console/part-B55AKLZS.js";import"/console/part-BPLVBGWK.js";import"/console/part-GWTFGIL7.js";var p=t("secret",a,e=>({...o(e.Name),more:`${e.Description??""} ${r(e.Tags)}`,to:m(e)}));export{p as secrets};

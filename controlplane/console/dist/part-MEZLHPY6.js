@@ -1,1 +1,0 @@
-import{a as t}from"/console/part-YBVYMHUY.js";import{b as o,d as r}from"/console/part-B55AKLZS.js";import"/console/part-BPLVBGWK.js";import"/console/part-GWTFGIL7.js";var n=o("event rule",t,e=>({...r(e.Name),more:e.Description??""}));export{n as eventRules};

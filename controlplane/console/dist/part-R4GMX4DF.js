@@ -1,0 +1,1 @@
+import{a}from"/console/part-TDTXFWGR.js";import"/console/part-A3WZGR5T.js";import"/console/part-OUAVODSR.js";import"/console/part-MRIPRUWX.js";import"/console/part-GWTFGIL7.js";export{a as migrateForm};

@@ -1,1 +1,0 @@
-import{a as n,b as t,e as i,h as a}from"/console/part-6POPOGF3.js";import{a as s,b as r,d as o}from"/console/part-B55AKLZS.js";import"/console/part-BPLVBGWK.js";import"/console/part-GWTFGIL7.js";var f=r("instance scan",e=>i(e),({resourceId:e},c)=>({...o(`Findings of ${n(e)}`),to:t(c,e)})),l=s("advisory feed",a,e=>o(e.release));export{l as advisoryFeeds,f as scans};

@@ -1,1 +1,0 @@
-import{a,b}from"/console/part-BXR5FEF4.js";import"/console/part-YDGQLV2A.js";import"/console/part-Q3Q3DKFW.js";import"/console/part-OUAVODSR.js";import"/console/part-BPLVBGWK.js";import"/console/part-GWTFGIL7.js";export{a as restoreForm,b as restoreInstanceForm};

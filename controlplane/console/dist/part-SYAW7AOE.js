@@ -1,1 +1,0 @@
-import{a}from"/console/part-PMPPS5ZR.js";import"/console/part-A3WZGR5T.js";import"/console/part-OUAVODSR.js";import"/console/part-BPLVBGWK.js";import"/console/part-GWTFGIL7.js";export{a as migrateForm};

@@ -1,0 +1,1 @@
+import{b as t}from"/console/part-J7TWCPOG.js";import{a}from"/console/part-OUAVODSR.js";var h=({of:r,text:e})=>a("data",{class:"row share",value:r,children:[a(t,{share:Math.max(0,r)}),e??`${Math.floor(r*100)}%`]});export{h as a};

@@ -1,1 +1,0 @@
-import{f as o}from"/console/part-BPLVBGWK.js";import{ea as e}from"/console/part-GWTFGIL7.js";var s=100;async function c(r){if(o.session?.operator!==!0||r.length===0)return{};let n=new URLSearchParams(r.length<=s?r.map(t=>["volume",t]):[]);return e(`operator/volume-sizes?${n}`).catch(()=>({}))}export{c as a};

@@ -1,1 +1,0 @@
-import{a,b,c,d,e,f}from"/console/part-EJD4XX65.js";import"/console/part-7UT2OPM3.js";import"/console/part-WMLEEDAM.js";import"/console/part-TJPNZKZI.js";import"/console/part-OUAVODSR.js";import"/console/part-BPLVBGWK.js";import"/console/part-GWTFGIL7.js";export{e as cloneForm,d as failbackForm,f as imageForm,c as rollbackForm,a as showProgress,b as snapshotForm};
