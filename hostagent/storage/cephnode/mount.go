@@ -84,8 +84,8 @@ func (n *Node) prepareClient(ctx context.Context) error {
 	return errors.Join(do(ctx, "install", "-d", "-m", "711", SharedDir), do(ctx, "rbd", "--id", n.VolumeUser(), "ls", ceph.Pool))
 }
 
-// checkMount mounts CephFS again if Ceph has evicted this host, or if ceph-fuse is stuck. It does not wait, because CephFS blocks
-// while Ceph is down.
+// checkMount mounts CephFS again if Ceph has evicted this host, if ceph-fuse is stuck, or if the mount stays away. It does not wait,
+// because CephFS blocks while Ceph is down.
 func (n *Node) checkMount(ctx context.Context) {
 	if n.Storage() == "" {
 		n.problem.Store(new(""))
@@ -102,13 +102,15 @@ func (n *Node) checkMount(ctx context.Context) {
 	go func() {
 		defer n.probing.Store(nil)
 		err := unlessStuck(ctx, func() error { return probe(n.member().ID()) }, serverKeepsUp)
-		if (errors.Is(err, errStuck) || errors.Is(err, syscall.ESHUTDOWN) || errors.Is(err, syscall.ENOTCONN)) && n.busy.TryLock() {
+		broken := errors.Is(err, errStuck) || errors.Is(err, syscall.ESHUTDOWN) || errors.Is(err, syscall.ENOTCONN)
+		// A mount that only lacks SharedDir works, and may have guests' files open.
+		missing := errors.Is(err, fs.ErrNotExist) && !isMounted(ctx)
+		staysAway := n.absence.note(missing, time.Now()) && serverKeepsUp(ctx)
+		if (broken || staysAway) && n.busy.TryLock() {
 			defer n.busy.Unlock()
 			n.log.Warn("mounting CephFS again", "err", err)
-			if errors.Is(err, errStuck) {
-				// This fails all waiting requests. One of them can hold a kernel lock that keeps ceph-fuse from exiting.
-				_ = syscall.Unmount(ceph.Mount, syscall.MNT_FORCE)
-			}
+			// This fails all waiting requests. One of them can hold a kernel lock that keeps ceph-fuse from exiting.
+			_ = syscall.Unmount(ceph.Mount, syscall.MNT_FORCE)
 			err = errors.Join(err, n.system.restart(ctx, n.mount()))
 		}
 		problem := ""
@@ -119,6 +121,26 @@ func (n *Node) checkMount(ctx context.Context) {
 		}
 		n.problem.Store(&problem)
 	}()
+}
+
+// mountPatience is how long ceph-fuse may run without a mount. A start takes seconds.
+const mountPatience = time.Minute
+
+// absence is the time since which CephFS has not been mounted. Nothing else restarts a ceph-fuse that runs without a mount.
+type absence struct{ since time.Time }
+
+// note records the result of a probe. It returns true once for each mountPatience that the mount is missing.
+func (a *absence) note(missing bool, now time.Time) bool {
+	switch {
+	case !missing:
+		a.since = time.Time{}
+	case a.since.IsZero():
+		a.since = now
+	case now.Sub(a.since) >= mountPatience:
+		a.since = now
+		return true
+	}
+	return false
 }
 
 // Problem says why guests cannot start on this host, or returns "".

@@ -36,3 +36,24 @@ func TestOnlyAStuckMountIsGivenUp(t *testing.T) {
 		})
 	}
 }
+
+func TestAMissingMountIsReportedOnceAMinute(t *testing.T) {
+	var a absence
+	for _, probe := range []struct {
+		second       int64
+		missing, due bool
+	}{
+		{0, true, false},
+		{59, true, false},
+		{60, true, true},
+		{65, true, false},
+		{120, true, true},
+		{125, false, false},
+		{200, true, false},
+		{260, true, true},
+	} {
+		if got := a.note(probe.missing, time.Unix(probe.second, 0)); got != probe.due {
+			t.Errorf("at second %d: got %v, want %v", probe.second, got, probe.due)
+		}
+	}
+}

@@ -61,6 +61,7 @@ type Node struct {
 	state   atomic.Pointer[state]
 	problem atomic.Pointer[string]
 	probing atomic.Pointer[time.Time] // since when; nil between probes
+	absence absence                   // only the running probe uses it
 	halted  atomic.Bool               // Halt has stopped daemons
 }
 

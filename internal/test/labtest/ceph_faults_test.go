@@ -10,6 +10,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/compute/cephcluster"
+	"github.com/micacloud/mica/internal/ceph"
 	"github.com/micacloud/mica/internal/test/lifetime"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
@@ -25,7 +26,7 @@ type countingInCeph struct {
 
 // TestCephSurvivesAHost checks after each fault that no flushed value and no object is missing.
 //
-//testrun:takes 14m
+//testrun:takes 16m
 func TestCephSurvivesAHost(t *testing.T) {
 	testkit.Long(t, testkit.GroupStorage)
 	g := &countingInCeph{armed: filepath.Join(t.TempDir(), "failpoint")}
@@ -54,6 +55,7 @@ func TestCephSurvivesAHost(t *testing.T) {
 	g.startCounter(t)
 
 	_ = t.Run("partition and return", g.isCutOff) && t.Run("stuck mount", g.replacesStuckMount) &&
+		t.Run("detached mount", g.replacesDetachedMount) &&
 		t.Run("crash during a snapshot", g.crashesInSnapshot) && t.Run("full pool", g.fillsPool) &&
 		t.Run("failed guardian", g.losesGuardian) && t.Run("destroyed, with a crash during the recovery", g.isDestroyed)
 }
@@ -130,6 +132,18 @@ func (g *countingInCeph) replacesStuckMount(t *testing.T) {
 		t.Errorf("the guest's host has replaced ceph-fuse too: it was process %s, and is %s", healthy, now)
 	}
 	g.migrate(t, host)
+}
+
+// replacesDetachedMount leaves ceph-fuse running without a mount: a process that works in the file system keeps it alive.
+func (g *countingInCeph) replacesDetachedMount(t *testing.T) {
+	host := g.others()[0]
+	g.w.output(t, host, "cd "+ceph.Mount+"; setsid sleep 3600 </dev/null >/dev/null 2>&1 & cd /; umount --lazy "+ceph.Mount)
+	g.w.await(t, "the missing mount to be reported", func(s cephcluster.Status) bool {
+		return slices.Contains(s.Problems, host+": CephFS is not mounted at "+ceph.Mount)
+	})
+
+	g.w.awaitRedundancy(t)
+	g.w.output(t, host, "mountpoint "+ceph.Mount)
 }
 
 func (g *countingInCeph) crashesInSnapshot(t *testing.T) {

@@ -41,9 +41,24 @@ func raiseCephLab(t *testing.T, change func(*lab.Spec)) *cephLab {
 		if t.Failed() {
 			out, err := w.Mica(context.Background(), "s1", "storage", "ceph", "status")
 			t.Log(out, err)
+			w.logMounts(t)
 		}
 	})
 	return w
+}
+
+// logMounts logs the state and the last messages of each host's ceph-fuse, which are not in the lab's logs.
+func (w *cephLab) logMounts(t *testing.T) {
+	const script = `ps -C ceph-fuse -o pid,stat,etime,wchan; grep ceph-fuse /proc/mounts; tail -c 3000 /run/mica/ceph/fuse-*/messages /var/log/ceph/ceph-client.*.log`
+	for _, host := range w.hosts() {
+		c, err := w.Command(context.Background(), host, "timeout", "10", "sh", "-c", script)
+		if err != nil {
+			t.Logf("%s: %v", host, err)
+			continue
+		}
+		out, _ := c.CombinedOutput() // any of the three can be missing
+		t.Logf("ceph-fuse of %s:\n%s", host, out)
+	}
 }
 
 // NewDisk implements lifetime.CephDisks.
