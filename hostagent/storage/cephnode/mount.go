@@ -84,7 +84,7 @@ func (n *Node) prepareClient(ctx context.Context) error {
 	return errors.Join(do(ctx, "install", "-d", "-m", "711", SharedDir), do(ctx, "rbd", "--id", n.VolumeUser(), "ls", ceph.Pool))
 }
 
-// checkMount mounts CephFS again if Ceph has evicted this host, if ceph-fuse is stuck, or if the mount stays away. It does not wait,
+// checkMount mounts CephFS again if Ceph has evicted this host, if ceph-fuse is stuck, or if the mount stays missing. It does not wait,
 // because CephFS blocks while Ceph is down.
 func (n *Node) checkMount(ctx context.Context) {
 	if n.Storage() == "" {
@@ -103,10 +103,10 @@ func (n *Node) checkMount(ctx context.Context) {
 		defer n.probing.Store(nil)
 		err := unlessStuck(ctx, func() error { return probe(n.member().ID()) }, serverKeepsUp)
 		broken := errors.Is(err, errStuck) || errors.Is(err, syscall.ESHUTDOWN) || errors.Is(err, syscall.ENOTCONN)
-		// A mount that only lacks SharedDir works, and may have guests' files open.
+		// If only SharedDir is missing, the mount still works, and guests may have files open in it.
 		missing := errors.Is(err, fs.ErrNotExist) && !isMounted(ctx)
-		staysAway := n.absence.note(missing, time.Now()) && serverKeepsUp(ctx)
-		if (broken || staysAway) && n.busy.TryLock() {
+		staysMissing := n.absence.note(missing, time.Now()) && serverKeepsUp(ctx)
+		if (broken || staysMissing) && n.busy.TryLock() {
 			defer n.busy.Unlock()
 			n.log.Warn("mounting CephFS again", "err", err)
 			// This fails all waiting requests. One of them can hold a kernel lock that keeps ceph-fuse from exiting.

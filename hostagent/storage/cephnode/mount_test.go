@@ -37,7 +37,7 @@ func TestOnlyAStuckMountIsGivenUp(t *testing.T) {
 	}
 }
 
-func TestAMissingMountIsReportedOnceAMinute(t *testing.T) {
+func TestAMissingMountIsRetriedOnceAMinute(t *testing.T) {
 	var a absence
 	for _, probe := range []struct {
 		second       int64

@@ -23,7 +23,7 @@ func TestUpTakesOthers(t *testing.T) {
 	up := c.Server("up")
 	up.args = []string{"up", "--hypervisor", "sim", "--listen", "", "--listen-http", up.HTTP, "--throttle=false", "--region", region, "--zones", "a,b",
 		"--account-id", account, "--root-access-key", accessKey, "--root-secret-key", secretKey}
-	up.Up() // alone, at first
+	up.Up() // without --cluster-listen, so no other server can join
 	up.Ready()
 	if _, err := up.CLI("cluster", "status"); err == nil || !strings.Contains(err.Error(), "--cluster-listen") {
 		t.Errorf("a cluster of one that takes no others: %v", err)

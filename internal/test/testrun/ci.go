@@ -71,7 +71,7 @@ var overtime = map[testkit.Group]time.Duration{testkit.GroupThorough: thoroughOv
 
 // ciQueue puts the required tests first. The affected tests and the others share the time, so that neither kind starves.
 func (rec record) ciQueue(order, required, affected catalog, limit time.Duration) *queue {
-	// A test that a late run leaves out must not delay one that it keeps.
+	// The tests with the earliest cutoff go last, so that they do not delay the others.
 	thorough := required.where(func(t longTest) bool { return t.group == testkit.GroupThorough })
 	races := required.where(func(t longTest) bool { return t.group == race })
 	always := required.where(func(t longTest) bool { return t.group != testkit.GroupThorough && t.group != race })
